@@ -3,8 +3,11 @@ package minos.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.check.Verdict;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.report.picture.Contradiction;
 
 /**
@@ -21,19 +24,25 @@ public final class VerdictReasons {
    * Returns the reasons as whole sentences without control characters, the most important first.
    *
    * @param whole the file or option that lists all reasons
+   * @param words puts a reason into words
    */
-  public static List<String> of(Verdict verdict, Optional<Contradiction> shown, String whole) {
+  public static List<String> of(
+      Verdict verdict,
+      Optional<Contradiction> shown,
+      String whole,
+      Function<Reason, String> words) {
     List<Contradiction> all = Contradiction.all(verdict);
     List<String> lines = new ArrayList<>();
     shown.ifPresent(found -> {
-      lines.add(found.keyedSentence());
+      lines.add(words.apply(found.keyedSentence()));
       otherKeys(all, found, whole).ifPresent(lines::add);
     });
-    List<String> others =
-        verdict.reasons().stream()
-            .filter(reason -> all.stream().noneMatch(found -> reason.endsWith(found.sentence())))
+    List<Reason> others =
+        Reasons.in(verdict.reasons()).stream()
+            .filter(reason ->
+                all.stream().noneMatch(found -> reason.toString().endsWith(found.sentence())))
             .toList();
-    others.stream().limit(REASONS_MAX).forEach(lines::add);
+    others.stream().limit(REASONS_MAX).map(words).forEach(lines::add);
     if (others.size() > REASONS_MAX) {
       lines.add(others.size() - REASONS_MAX + " more reasons: see " + whole);
     }

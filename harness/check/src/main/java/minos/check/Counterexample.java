@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reasons;
 import minos.check.proof.Step;
 import minos.check.proof.ViolationExplainer;
 import minos.history.Operation;
@@ -34,7 +35,7 @@ public record Counterexample(
         refused,
         possible,
         certificate,
-        () -> List.of(ViolationExplainer.sentence(certificate)),
+        () -> Reasons.of(ViolationExplainer.sentence(certificate)),
         List::of);
   }
 
@@ -47,7 +48,7 @@ public record Counterexample(
         refused,
         possible,
         named,
-        () -> ViolationExplainer.inFull(model, named, refused, history.get()),
+        () -> Reasons.of(ViolationExplainer.inFull(model, named, refused, history.get())),
         () -> ViolationExplainer.furthest(model, named, refused));
   }
 
@@ -64,6 +65,6 @@ public record Counterexample(
 
   /** Explains the contradiction in one sentence. */
   public String sentence() {
-    return ViolationExplainer.sentence(certificate);
+    return ViolationExplainer.sentence(certificate).toString();
   }
 }

@@ -3,12 +3,16 @@ package minos.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
+import minos.check.proof.ViolationExplainer;
 
 /**
  * The result of a check, with the reasons for it.
  *
  * @param checker its name
- * @param reasons whole sentences; never empty unless valid, and then they are notes
+ * @param reasons whole sentences; never empty unless valid, and then they are notes. Combine them
+ *     through {@link Reasons}, so that reports can name their operations by time
  * @param parts verdicts that this one combines, such as one for each key; may be empty
  * @param counterexample what cannot be explained, if this verdict itself (not a part) found one
  */
@@ -35,7 +39,7 @@ public record Verdict(
     return new Verdict(
         Validity.INVALID,
         checker,
-        List.of(counterexample.sentence()),
+        Reasons.of(ViolationExplainer.sentence(counterexample.certificate())),
         List.of(),
         Optional.of(counterexample));
   }
@@ -43,6 +47,11 @@ public record Verdict(
   /** Creates an invalid verdict with a reason in words. */
   public static Verdict invalid(String checker, String reason) {
     return new Verdict(Validity.INVALID, checker, List.of(reason), List.of());
+  }
+
+  /** Creates an invalid verdict with a reason that refers to operations. */
+  public static Verdict invalid(String checker, Reason reason) {
+    return new Verdict(Validity.INVALID, checker, Reasons.of(reason), List.of());
   }
 
   /**
@@ -54,14 +63,14 @@ public record Verdict(
       return unknown(checker, "Nothing was checked.");
     }
     Validity validity = Validity.VALID;
-    List<String> reasons = new ArrayList<>();
+    List<Reason> reasons = new ArrayList<>();
     for (Verdict part : parts) {
       validity = validity.and(part.validity());
-      for (String reason : part.reasons()) {
-        reasons.add(prefix(checker, part) + reason);
+      for (Reason reason : Reasons.in(part.reasons())) {
+        reasons.add(Reason.of(prefix(checker, part), reason));
       }
     }
-    return new Verdict(validity, checker, List.copyOf(reasons), List.copyOf(parts));
+    return new Verdict(validity, checker, Reasons.of(reasons), List.copyOf(parts));
   }
 
   private static String prefix(String checker, Verdict part) {

@@ -11,6 +11,7 @@ import minos.check.ComposedChecker;
 import minos.check.Verdict;
 import minos.check.online.LinearizabilityMonitor;
 import minos.check.online.LinearizabilityViolation;
+import minos.check.proof.Reasons;
 import minos.history.Op;
 import minos.log.MinosLog;
 import minos.time.Polling;
@@ -145,7 +146,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   private Verdict unfinished(String why) {
     return violation
-        .map(found -> Verdict.invalid(NAME, found.sentence()))
+        .map(found -> Verdict.invalid(NAME, found.reason()))
         .orElseGet(() -> Verdict.unknown(NAME, why));
   }
 
@@ -174,7 +175,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   }
 
   private static Verdict with(Verdict verdict, Stream<String> more) {
-    List<String> reasons = Stream.concat(verdict.reasons().stream(), more).toList();
+    List<String> reasons = Reasons.concat(verdict.reasons(), more.toList());
     return new Verdict(verdict.validity(), verdict.checker(), reasons, verdict.parts());
   }
 

@@ -260,7 +260,7 @@ final class LoadPhase {
   private Verdict withStopReason(Verdict runVerdict, RunResult result, Optional<LiveChecker> live) {
     return live.flatMap(LiveChecker::violation)
         .filter(found -> request.failFast())
-        .map(found -> RunTrustCheck.stoppedAt(runVerdict, result, found.seen(), found.sentence()))
+        .map(found -> RunTrustCheck.stoppedAt(runVerdict, result, found.seen(), found.reason()))
         .orElse(runVerdict);
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.check.Verdict;
+import minos.check.proof.Reasons;
 import minos.cluster.Secrets;
 import minos.fault.FaultRecord;
 import minos.history.Op;
@@ -78,7 +79,7 @@ record SecretMasker(Secrets secrets) {
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
-        mask(verdict.reasons()),
+        Reasons.map(verdict.reasons(), reason -> reason.mapTexts(secrets::mask)),
         verdict.parts().stream().map(this::mask).toList(),
         verdict.counterexample());
   }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.proof.Reasons;
 import minos.run.Depth;
 import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.RunTrustCheck;
@@ -33,7 +34,7 @@ public final class RunVerdicts {
     return new Verdict(
         ofHistory.validity().and(ofRun.validity()),
         ofHistory.checker(),
-        Stream.concat(first.reasons().stream(), second.reasons().stream()).toList(),
+        Reasons.concat(first.reasons(), second.reasons()),
         List.of(ofHistory, isViolation ? second : ofRun));
   }
 
@@ -42,7 +43,7 @@ public final class RunVerdicts {
     return new Verdict(
         ofRun.validity().and(part.validity()),
         ofRun.checker(),
-        Stream.concat(part.reasons().stream(), ofRun.reasons().stream()).toList(),
+        Reasons.concat(part.reasons(), ofRun.reasons()),
         Stream.concat(ofRun.parts().stream(), Stream.of(part)).toList());
   }
 

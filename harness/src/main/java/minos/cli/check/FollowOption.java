@@ -60,7 +60,7 @@ final class FollowOption {
     }
     Verdict verdict =
         found
-            .map(violation -> Verdict.invalid("linearizable", violation.sentence()))
+            .map(violation -> Verdict.invalid("linearizable", violation.reason()))
             .orElseGet(check::close);
     SuccessRate successes = new SuccessRate(counts(seen), errors);
     RunResult.Counts total = successes.total();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import minos.check.proof.Reasons;
 import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.Contradiction;
@@ -38,10 +39,7 @@ final class ContradictionSection {
             timeline.faultPeriods())
         .draw(markup);
     markup.leaf("h3", "Why no order is legal").open("ul");
-    found
-        .details()
-        .explanation()
-        .get()
+    Reasons.in(found.details().explanation().get())
         .forEach(sentence -> markup.leaf("li", timeline.timed(sentence)));
     markup.close();
     file.ifPresent(name -> markup.open("p").leaf("a", name, "href", "./" + name).close());

@@ -48,9 +48,7 @@ public record HistoryReport(
             .toList();
     Timeline timeline = new Timeline(spans, found, List.of(), List.of(), 0, OptionalLong.empty());
     List<String> reasons =
-        CheckReportText.reasons(summary.verdict(), Optional.of(history)).stream()
-            .map(timeline::timed)
-            .toList();
+        CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::timed);
     return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
   }
 

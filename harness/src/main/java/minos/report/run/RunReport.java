@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.History;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
@@ -105,9 +107,7 @@ public record RunReport(
 
   /** The reasons for the verdict in whole sentences, the most important first. */
   public List<String> why() {
-    return VerdictReasons.of(verdict(), contradiction(), "verdict.json").stream()
-        .map(this::timed)
-        .toList();
+    return VerdictReasons.of(verdict(), contradiction(), "verdict.json", this::timed);
   }
 
   /**
@@ -122,9 +122,9 @@ public record RunReport(
         verdict().parts().stream()
             .filter(part -> part.checker().equals(RunVerdicts.RUN))
             .filter(part -> part.validity() == Validity.UNKNOWN)
-            .flatMap(part -> part.reasons().stream())
-            .map(Paint::harmless)
+            .flatMap(part -> Reasons.in(part.reasons()).stream())
             .map(this::timed)
+            .map(Paint::harmless)
             .collect(Collectors.toSet());
     return why().stream().filter(ofRun::contains).toList();
   }
@@ -169,8 +169,8 @@ public record RunReport(
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */
-  public String timed(String sentence) {
-    return IndexToTimeReplacer.of(sentence, spans);
+  public String timed(Reason sentence) {
+    return new OperationTimes(spans).text(sentence);
   }
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */

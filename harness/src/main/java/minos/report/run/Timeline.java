@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.check.proof.Reason;
 import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
@@ -77,7 +78,7 @@ public record Timeline(
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */
-  public String timed(String sentence) {
-    return IndexToTimeReplacer.of(sentence, spans);
+  public String timed(Reason sentence) {
+    return new OperationTimes(spans).text(sentence);
   }
 }

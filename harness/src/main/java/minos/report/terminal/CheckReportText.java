@@ -3,16 +3,20 @@ package minos.report.terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.proof.Reason;
 import minos.history.Columns;
 import minos.history.read.event.MissingEventCounts;
 import minos.report.Paint;
 import minos.report.VerdictReasons;
 import minos.report.WordWrap;
 import minos.report.picture.Contradiction;
+import minos.report.picture.OperationSpan;
 import minos.report.picture.RecordedTimes;
+import minos.report.run.OperationTimes;
 import minos.report.statistics.OperationCounts;
 import minos.time.Durations;
 
@@ -84,40 +88,46 @@ public final class CheckReportText {
       Verdict verdict, Optional<Columns> history, boolean explain, Paint paint, int columns) {
     List<String> lines = new ArrayList<>();
     Optional<Contradiction> shown = contradiction(verdict, history);
-    HistoryIndexToTimeReplacer times = times(shown, history);
-    reasons(verdict, shown, times).stream()
+    Function<Reason, String> words = words(shown, history, Reason::toString);
+    VerdictReasons.of(verdict, shown, "--json", words).stream()
         .flatMap(reason -> WordWrap.of(Paint.harmless(reason), columns - INDENT.length()).stream())
         .forEach(line -> lines.add(INDENT + line));
     shown.ifPresent(found -> {
       ContradictionText.brief(found, "--json lists all of them", paint, columns - INDENT.length())
           .forEach(line -> lines.add(INDENT + line));
       if (explain) {
-        ContradictionText.explained(found, times::timed, columns - INDENT.length())
+        ContradictionText.explained(found, words, columns - INDENT.length())
             .forEach(line -> lines.add(INDENT + line));
       }
     });
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** The reasons for the verdict in whole sentences, which name operations by their times. */
-  public static List<String> reasons(Verdict verdict, Optional<Columns> history) {
+  /**
+   * The reasons for the verdict in whole sentences, which name operations by their times.
+   *
+   * @param otherwise puts a reason into words if the recorded times do not distinguish its
+   *     operations
+   */
+  public static List<String> reasons(
+      Verdict verdict, Optional<Columns> history, Function<Reason, String> otherwise) {
     Optional<Contradiction> shown = contradiction(verdict, history);
-    return reasons(verdict, shown, times(shown, history));
+    return VerdictReasons.of(verdict, shown, "--json", words(shown, history, otherwise));
   }
 
-  private static List<String> reasons(
-      Verdict verdict, Optional<Contradiction> shown, HistoryIndexToTimeReplacer times) {
-    return VerdictReasons.of(verdict, shown, "--json").stream().map(times::timed).toList();
+  private static Function<Reason, String> words(
+      Optional<Contradiction> shown,
+      Optional<Columns> history,
+      Function<Reason, String> otherwise) {
+    List<OperationSpan> core = shown.map(Contradiction::core).orElse(List.of());
+    return reason ->
+        OperationTimes.ifDistinct(reason, history, core)
+            .map(times -> times.text(reason))
+            .orElseGet(() -> otherwise.apply(reason));
   }
 
   private static Optional<Contradiction> contradiction(Verdict verdict, Optional<Columns> history) {
     Optional<Contradiction> recorded = Contradiction.of(verdict);
     return history.isEmpty() ? recorded : recorded.map(RecordedTimes.of(history.get())::of);
-  }
-
-  private static HistoryIndexToTimeReplacer times(
-      Optional<Contradiction> shown, Optional<Columns> history) {
-    return new HistoryIndexToTimeReplacer(
-        history, shown.map(Contradiction::core).orElse(List.of()));
   }
 }

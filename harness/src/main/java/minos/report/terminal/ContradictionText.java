@@ -4,7 +4,9 @@ import static minos.report.picture.OperationSpan.seconds;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.Op;
 import minos.report.Paint;
 import minos.report.WordWrap;
@@ -71,11 +73,11 @@ final class ContradictionText {
   /**
    * Explains step by step why no order is legal.
    *
-   * @param timed replaces indices of operations by times
+   * @param timed puts a reason into words
    */
-  static List<String> explained(Contradiction found, UnaryOperator<String> timed, int columns) {
+  static List<String> explained(Contradiction found, Function<Reason, String> timed, int columns) {
     List<String> lines = new ArrayList<>(List.of("why no order is legal"));
-    for (String sentence : found.details().explanation().get()) {
+    for (Reason sentence : Reasons.in(found.details().explanation().get())) {
       lines.addAll(WordWrap.hanging(STEP, Paint.harmless(timed.apply(sentence)), columns));
     }
     return lines;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.check.proof.Reasons;
 import minos.local.ShellText;
 import minos.report.Paint;
 import minos.report.WordWrap;
@@ -101,7 +102,7 @@ public final class TerminalReport {
   /** Formats the content of {@code counterexample.txt}. */
   public static String counterexample(RunReport run, Contradiction found) {
     List<String> lines = new ArrayList<>(List.of(Paint.harmless(VerdictLine.of(run)), ""));
-    run.verdict().reasons().forEach(reason -> lines.add(run.timed(Paint.harmless(reason))));
+    Reasons.in(run.verdict().reasons()).forEach(it -> lines.add(Paint.harmless(run.timed(it))));
     lines.add("");
     lines.addAll(ContradictionText.full(found, Paint.NONE));
     lines.addAll(faults(run, found, UNBROKEN));

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import minos.check.proof.Reason;
 import minos.fault.FaultExposure;
 import minos.history.Op;
 import minos.report.FaultPeriod;
@@ -38,7 +39,7 @@ class ViolationCircumstancesTest {
         OptionalLong.of(2),
         "stale read",
         "",
-        "",
+        Reason.of(),
         new Contradiction.Details(List::of, LinkedHashMap::new));
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,29 +58,32 @@ final class AddOperationFinder {
   void refuse(int read, List<?> list, CheckFindings tally) {
     Set<Object> seen = new HashSet<>();
     for (Object element : list) {
-      Optional<String> objection =
+      Optional<Reason> objection =
           seen.add(element)
-              ? objection(element, read).map(why -> ", " + why)
-              : Optional.of(" twice");
+              ? objection(element, read).map(why -> Reason.of(", ", why))
+              : Optional.of(Reason.of(" twice"));
       if (objection.isPresent()) {
         tally.finding(
-            "%s found %s%s.".formatted(part.describe(read), element, objection.get()), read);
+            Reason.of("%s found %s%s.").formatted(part.describe(read), element, objection.get()),
+            read);
         return;
       }
     }
   }
 
-  private Optional<String> objection(@Nullable Object found, int read) {
+  private Optional<Reason> objection(@Nullable Object found, int read) {
     Element element = elements.get(found);
     if (element == null) {
-      return Optional.of("which nobody ever added");
+      return Optional.of(Reason.of("which nobody ever added"));
     }
     if (element.onlyFailures) {
-      return Optional.of("but its add failed: %s".formatted(part.describe(element.firstTried)));
+      return Optional.of(
+          Reason.of("but its add failed: %s").formatted(part.describe(element.firstTried)));
     }
     return part.invoked(element.firstTried) > part.completed(read)
         ? Optional.of(
-            "but it was added only later: %s".formatted(part.describe(element.firstTried)))
+            Reason.of("but it was added only later: %s")
+                .formatted(part.describe(element.firstTried)))
         : Optional.empty();
   }
 }

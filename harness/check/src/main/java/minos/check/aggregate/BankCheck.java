@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ final class BankCheck {
   private void compare(int read, int before) {
     if (sum(read).compareTo(sum(before)) != 0) {
       tally.wrong(
-          "%s found a total of %s, but %s found %s."
+          Reason.of("%s found a total of %s, but %s found %s.")
               .formatted(
                   part.describe(read),
                   sum(read).toPlainString(),
@@ -101,7 +102,7 @@ final class BankCheck {
   private void sameAccounts(int read, int before) {
     if (!balances(read).keySet().equals(balances(before).keySet())) {
       tally.finding(
-          "%s found the accounts %s, but %s found %s."
+          Reason.of("%s found the accounts %s, but %s found %s.")
               .formatted(
                   part.describe(read),
                   balances(read).keySet(),
@@ -133,6 +134,6 @@ final class BankCheck {
   }
 
   private void wrong(int read, String what) {
-    tally.wrong("%s found that %s.".formatted(part.describe(read), what), read);
+    tally.wrong(Reason.of("%s found that %s.").formatted(part.describe(read), what), read);
   }
 }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import minos.check.proof.Reason;
 
 /**
  * Checks that every node has all broadcast messages, or all added elements, in the end. All
@@ -93,7 +94,9 @@ final class BroadcastCheck {
     if (!missing.isEmpty()) {
       int known = missing.getFirst().getValue();
       tally.wrong(
-          "%s never received %s. For example, %s was certainly sent by %s, but %s did not find it there."
+          Reason.of(
+                  "%s never received %s. For example, %s was certainly sent by %s, but %s did not"
+                      + " find it there.")
               .formatted(
                   held.node(),
                   ObjectHistory.some(missing.stream().map(Map.Entry::getKey).toList()),

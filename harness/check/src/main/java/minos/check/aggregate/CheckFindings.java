@@ -8,16 +8,18 @@ import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.Operation;
 
 /** The findings of one check: violations, open questions, and notes. */
 public final class CheckFindings {
   private final ObjectHistory part;
   private final boolean strict;
-  private final List<String> wrong = new ArrayList<>();
-  private final List<String> unsure = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
-  private Optional<String> firstAllowed = Optional.empty();
+  private final List<Reason> wrong = new ArrayList<>();
+  private final List<Reason> unsure = new ArrayList<>();
+  private final List<Reason> notes = new ArrayList<>();
+  private Optional<Reason> firstAllowed = Optional.empty();
   private int allowed;
   private Optional<Counterexample> shown = Optional.empty();
 
@@ -38,6 +40,10 @@ public final class CheckFindings {
    * @param sentence a whole sentence
    */
   void wrong(String sentence) {
+    wrong(Reason.of(sentence));
+  }
+
+  void wrong(Reason sentence) {
     wrong.add(sentence);
   }
 
@@ -46,7 +52,7 @@ public final class CheckFindings {
    *
    * @param refused the operation that cannot be right beside the others
    */
-  public void wrong(String sentence, int refused, int... others) {
+  public void wrong(Reason sentence, int refused, int... others) {
     if (shown.isEmpty()) {
       List<Operation> core =
           IntStream.concat(IntStream.of(others), IntStream.of(refused))
@@ -54,14 +60,14 @@ public final class CheckFindings {
               .distinct()
               .mapToObj(part::operation)
               .toList();
-      Certificate told = new Certificate.Told("miscount", core, sentence);
+      Certificate told = new Certificate.Told("miscount", core, sentence, false);
       shown = Optional.of(new Counterexample(part.operation(refused), List.of(), told));
     }
     wrong.add(sentence);
   }
 
   /** Adds a deviation that only the strict form of the check reports as a violation. */
-  public void finding(String sentence, int refused, int... others) {
+  public void finding(Reason sentence, int refused, int... others) {
     if (strict) {
       wrong(sentence, refused, others);
     } else {
@@ -71,24 +77,32 @@ public final class CheckFindings {
   }
 
   public void unsure(String sentence) {
+    unsure(Reason.of(sentence));
+  }
+
+  public void unsure(Reason sentence) {
     unsure.add(sentence);
   }
 
   /** Adds a note that does not change the verdict. */
   public void note(String sentence) {
+    note(Reason.of(sentence));
+  }
+
+  public void note(Reason sentence) {
     notes.add(sentence);
   }
 
   Verdict verdict(String name) {
-    List<String> reasons = new ArrayList<>(wrong);
+    List<Reason> reasons = new ArrayList<>(wrong);
     reasons.addAll(unsure);
     reasons.addAll(notes);
     firstAllowed.ifPresent(first ->
         reasons.add(
-            "A violation only with :strict%s: %s"
+            Reason.of("A violation only with :strict%s: %s")
                 .formatted(allowed == 1 ? "" : " (%,d times)".formatted(allowed), first)));
     Validity validity =
         !wrong.isEmpty() ? Validity.INVALID : unsure.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
-    return new Verdict(validity, name, List.copyOf(reasons), List.of(), shown);
+    return new Verdict(validity, name, Reasons.of(reasons), List.of(), shown);
   }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.check.proof.Reason;
 import minos.model.Counter;
 
 /**
@@ -83,7 +84,7 @@ final class CounterCheck {
     long most = Math.addExact(atStart.down(), possible.up());
     if (found < least || found > most) {
       tally.wrong(
-          "%s found %,d, but the additions by then sum up to between %,d and %,d."
+          Reason.of("%s found %,d, but the additions by then sum up to between %,d and %,d.")
               .formatted(part.describe(read), found, least, most),
           read);
     }

@@ -3,6 +3,7 @@ package minos.check.aggregate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that each {@code echo} returns the payload that it sent. */
@@ -22,7 +23,7 @@ final class EchoCheck {
           judged[0]++;
           if (!isEchoed(part.argument(operation), part.result(operation))) {
             tally.wrong(
-                "%s sent %s, but got %s back."
+                Reason.of("%s sent %s, but got %s back.")
                     .formatted(
                         part.describe(operation), part.argument(operation), part.result(operation)),
                 operation);

@@ -2,6 +2,7 @@ package minos.check.aggregate;
 
 import java.math.BigInteger;
 import java.util.List;
+import minos.check.proof.Reason;
 import minos.model.Counter;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ final class EventualCounterCheck {
     long found = number(read, part.result(read));
     if (found < least || found > most) {
       tally.wrong(
-          "%s found %,d, but the additions begun by then sum up to between %,d and %,d."
+          Reason.of("%s found %,d, but the additions begun by then sum up to between %,d and %,d.")
               .formatted(part.describe(read), found, least, most),
           read);
     }
@@ -100,7 +101,7 @@ final class EventualCounterCheck {
       long above = found - certain - doubtfulLeast;
       if (above < 0 || above >= doubtful.bitLength() || !doubtful.testBit((int) above)) {
         tally.wrong(
-            "%s has %,d in the end, but the acknowledged additions sum up to %,d%s."
+            Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
                 .formatted(held.node(), found, certain, inDoubt()),
             held.read());
       }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,7 @@ final class LongForkCheck {
         .findFirst()
         .ifPresent(step ->
             tally.finding(
-                "%s read %s as %s, which nobody wrote."
+                Reason.of("%s read %s as %s, which nobody wrote.")
                     .formatted(part.describe(operation), step.getKey(), step.getValue()),
                 operation));
   }
@@ -148,7 +149,7 @@ final class LongForkCheck {
         int first = Math.min(fewer.operation(), more.operation());
         int second = Math.max(fewer.operation(), more.operation());
         tally.wrong(
-            "%s saw the write of %s but not that of %s; %s saw them the other way round."
+            Reason.of("%s saw the write of %s but not that of %s; %s saw them the other way round.")
                 .formatted(
                     part.describe(more.operation()),
                     only(more, fewer),
@@ -172,7 +173,7 @@ final class LongForkCheck {
         Read before = first.putIfAbsent(key, read);
         if (before != null && !Objects.equals(before.found().get(key), read.found().get(key))) {
           tally.unsure(
-              "%s read %s as %s, but %s read it as %s; write each key only once."
+              Reason.of("%s read %s as %s, but %s read it as %s; write each key only once.")
                   .formatted(
                       part.describe(before.operation()),
                       key,

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import minos.check.proof.Reason;
 import minos.history.Columns;
-import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -101,11 +101,8 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** Formats an operation, such as {@code process 3's read (ops 12-17)}. */
-  public String describe(int operation) {
-    Operation found = columns.operation(operation);
-    long begun = found.invocation().index();
-    String end = found.completion().map(Op::index).map(index -> "-" + index).orElse("");
-    return "process %d's %s (ops %d%s)".formatted(found.process(), found.f(), begun, end);
+  public Reason describe(int operation) {
+    return Reason.naming(operation(operation), f(operation), "");
   }
 
   /**

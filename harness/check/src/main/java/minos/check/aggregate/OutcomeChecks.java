@@ -3,6 +3,7 @@ package minos.check.aggregate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minos.check.proof.Reason;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ final class OutcomeChecks {
 
   private static final class Thrown {
     private int count;
-    private String example = "";
+    private Reason example = Reason.of();
   }
 
   /**
@@ -68,8 +69,8 @@ final class OutcomeChecks {
                 }));
     CheckFindings tally = new CheckFindings(part);
     byType.forEach((type, thrown) -> {
-      String sentence =
-          "Clients threw %s %,d %s, first in %s."
+      Reason sentence =
+          Reason.of("Clients threw %s %,d %s, first in %s.")
               .formatted(type, thrown.count, thrown.count == 1 ? "time" : "times", thrown.example);
       if (strict) {
         tally.unsure(sentence);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,8 +121,8 @@ final class QueueChecks {
     if (fits) {
       return;
     }
-    String sentence =
-        "%s returned %s, %s.".formatted(part.describe(operation), element, why(element));
+    Reason sentence =
+        Reason.of("%s returned %s, %s.").formatted(part.describe(operation), element, why(element));
     if (allowed) {
       tally.finding(sentence, operation);
     } else {
@@ -230,7 +231,7 @@ final class QueueChecks {
                 ? " Dequeues of unknown outcome (%,d) may have taken some.".formatted(inDoubt)
                 : "";
     tally.wrong(
-        "Never dequeued: %s. The first was enqueued by %s.%s"
+        Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")
             .formatted(ObjectHistory.some(lost), part.describe(witness), hint),
         witness);
   }

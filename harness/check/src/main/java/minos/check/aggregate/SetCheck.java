@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import minos.check.proof.Reason;
 
 /**
  * Jepsen's {@code set} checker: compares the read that ended last with all additions. It must find
@@ -37,7 +38,8 @@ final class SetCheck {
     }
     int last = reads.getLast();
     if (part.list(last).isEmpty()) {
-      tally.unsure("Not checked: the last read, %s, found nil.".formatted(part.describe(last)));
+      tally.unsure(
+          Reason.of("Not checked: the last read, %s, found nil.").formatted(part.describe(last)));
       return tally;
     }
     Set<Object> found = new HashSet<>(part.list(last).get());
@@ -68,7 +70,9 @@ final class SetCheck {
     int first = lost.values().stream().min(Integer::compare).orElseThrow();
     boolean late = lost.values().stream().allMatch(add -> part.completed(add) > part.invoked(read));
     tally.wrong(
-        "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its element.%s"
+        Reason.of(
+                "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its"
+                    + " element.%s")
             .formatted(
                 ObjectHistory.some(List.copyOf(lost.keySet())),
                 part.describe(first),
@@ -91,7 +95,7 @@ final class SetCheck {
         found.stream().filter(element -> !added.elements().containsKey(element)).toList();
     if (!unexpected.isEmpty()) {
       tally.wrong(
-          "The last read, %s, found %s that nobody tried to add."
+          Reason.of("The last read, %s, found %s that nobody tried to add.")
               .formatted(part.describe(read), ObjectHistory.some(unexpected)),
           read);
     }

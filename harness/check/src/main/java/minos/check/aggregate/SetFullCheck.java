@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import minos.check.proof.Reason;
 
 /**
  * Jepsen's {@code set-full} checker: checks that no added element is missing in later reads of the
@@ -196,7 +197,9 @@ final class SetFullCheck {
         .findFirst()
         .ifPresent(held ->
             tally.note(
-                "A violation only with --checks broadcast: %s is a final read, and still lacks some."
+                Reason.of(
+                        "A violation only with --checks broadcast: %s is a final read, and still"
+                            + " lacks some.")
                     .formatted(part.describe(held.read()))));
   }
 
@@ -216,7 +219,7 @@ final class SetFullCheck {
   private void wrong(String what, List<Trace> traces, int read) {
     Trace first = traces.getFirst();
     tally.wrong(
-        "%s: %s. %s was certainly there after %s, but %s did not find it."
+        Reason.of("%s: %s. %s was certainly there after %s, but %s did not find it.")
             .formatted(
                 what,
                 ObjectHistory.some(elements(traces)),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import minos.check.proof.Reason;
 
 /**
  * Checks a bank whose accounts begin at 0. The total shows transfers that were applied in part, but
@@ -87,7 +88,9 @@ final class TransfersCheck {
         long balance = found.getOrDefault(least.getKey(), 0L);
         if (balance < least.getValue()) {
           findings.wrong(
-              "%s found %d in account %d, which only receives, but transfers of %d to it had been acknowledged before."
+              Reason.of(
+                      "%s found %d in account %d, which only receives, but transfers of %d to it"
+                          + " had been acknowledged before.")
                   .formatted(part.describe(operation), balance, least.getKey(), least.getValue()),
               operation,
               latest.getOrDefault(least.getKey(), operation));
@@ -112,13 +115,17 @@ final class TransfersCheck {
     long found = balance(read, account);
     if (found < least) {
       findings.wrong(
-          "%s found %d in account %d, which only receives, but transfers of %d to it were acknowledged: some are lost."
+          Reason.of(
+                  "%s found %d in account %d, which only receives, but transfers of %d to it were"
+                      + " acknowledged: some are lost.")
               .formatted(part.describe(read), found, account, least),
           read,
           acknowledged.getLast());
     } else if (found > most) {
       findings.wrong(
-          "%s found %d in account %d, but transfers of at most %d to it took effect: one was repeated, or applied although it had failed."
+          Reason.of(
+                  "%s found %d in account %d, but transfers of at most %d to it took effect: one"
+                      + " was repeated, or applied although it had failed.")
               .formatted(part.describe(read), found, account, most),
           read);
     }

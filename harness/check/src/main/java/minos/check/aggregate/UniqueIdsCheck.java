@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that {@code generate} returns no id twice. */
@@ -16,7 +17,7 @@ final class UniqueIdsCheck {
 
   static CheckFindings of(ObjectHistory part) {
     Map<Id, Integer> first = new HashMap<>();
-    List<String> again = new ArrayList<>();
+    List<Reason> again = new ArrayList<>();
     CheckFindings tally = new CheckFindings(part);
     part.each(
         "unique-ids",
@@ -29,8 +30,8 @@ final class UniqueIdsCheck {
           if (before == null) {
             return;
           }
-          String words =
-              "%s returned %s, like %s."
+          Reason words =
+              Reason.of("%s returned %s, like %s.")
                   .formatted(
                       part.describe(operation), part.result(operation), part.describe(before));
           again.add(words);

@@ -2,6 +2,7 @@ package minos.check.anomaly;
 
 import java.util.List;
 import java.util.stream.Stream;
+import minos.check.proof.Reason;
 
 /**
  * An anomaly found in a history.
@@ -11,16 +12,16 @@ import java.util.stream.Stream;
  * @param words what they did, as a sentence without a full stop
  */
 public record FoundAnomaly(
-    AnomalyType anomaly, List<Integer> transactions, int unexplained, String words) {
+    AnomalyType anomaly, List<Integer> transactions, int unexplained, Reason words) {
 
   public static FoundAnomaly of(
-      AnomalyType.Kind kind, String words, int unexplained, Integer... others) {
+      AnomalyType.Kind kind, Reason words, int unexplained, Integer... others) {
     List<Integer> all =
         Stream.concat(Stream.of(unexplained), Stream.of(others)).distinct().toList();
     return new FoundAnomaly(AnomalyType.of(kind), all, unexplained, words);
   }
 
-  public FoundAnomaly withWords(String other) {
+  public FoundAnomaly withWords(Reason other) {
     return new FoundAnomaly(anomaly, transactions, unexplained, other);
   }
 }

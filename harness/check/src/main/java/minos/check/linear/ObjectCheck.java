@@ -14,6 +14,7 @@ import minos.check.calls.CallsByObject;
 import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
 import minos.check.refute.RefutationFinder;
 import minos.check.refute.ValueOriginFinder;
 import minos.check.search.LinearizationSearch;
@@ -221,14 +222,9 @@ record ObjectCheck(
    * @param order how the order is known, as the beginning of a sentence
    */
   private static Counterexample noOrder(Operation refused, String order, List<Operation> core) {
-    String evidence =
-        "%s, and process %d's %s (ops %d-%d) does not fit it."
-            .formatted(
-                order,
-                refused.process(),
-                refused.f(),
-                refused.invocation().index(),
-                refused.completion().orElseThrow().index());
+    Reason evidence =
+        Reason.of("%s, and %s does not fit it.")
+            .formatted(order, Reason.naming(refused, refused.f(), ""));
     return new Counterexample(
         refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }

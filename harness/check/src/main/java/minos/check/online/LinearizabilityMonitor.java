@@ -206,7 +206,7 @@ public final class LinearizabilityMonitor {
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {
     Optional<Verdict> refuted =
-        object.violation().map(found -> Verdict.invalid(name, found.sentence()));
+        object.violation().map(found -> Verdict.invalid(name, found.reason()));
     return refuted
         .or(() -> object.unjudged().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() ->

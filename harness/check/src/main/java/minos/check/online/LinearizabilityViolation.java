@@ -2,6 +2,7 @@ package minos.check.online;
 
 import java.util.List;
 import java.util.Locale;
+import minos.check.proof.Reason;
 import minos.check.proof.ViolationExplainer;
 import minos.history.Operation;
 
@@ -26,7 +27,11 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
 
   /** Describes the violation in one sentence. */
   public String sentence() {
-    return "No order explains this result: %s%s%s."
+    return reason().toString();
+  }
+
+  public Reason reason() {
+    return Reason.of("No order explains this result: %s%s%s.")
         .formatted(
             ViolationExplainer.phrase(refused),
             refused.key() == null ? "" : " on key " + refused.key(),

@@ -336,11 +336,11 @@ public sealed interface Certificate {
    * @param evidence a whole sentence, or what follows the rule in one
    * @param isTitled whether the sentence begins with the rule
    */
-  record Told(String rule, List<Operation> operations, String evidence, boolean isTitled)
+  record Told(String rule, List<Operation> operations, Reason evidence, boolean isTitled)
       implements Certificate {
     /** Creates one with a whole sentence. */
     public Told(String rule, List<Operation> operations, String sentence) {
-      this(rule, operations, sentence, false);
+      this(rule, operations, Reason.of(sentence), false);
     }
   }
 

@@ -25,7 +25,7 @@ enum ObjectAnomalyType {
       Certificate.Unfounded.class,
       it -> it.puts().stream().anyMatch(Operation::isFailed),
       it ->
-          "%s, but %s was %s only by an operation that failed: %s"
+          Reason.of("%s, but %s was %s only by an operation that failed: %s")
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
@@ -38,7 +38,7 @@ enum ObjectAnomalyType {
           it.puts().stream()
               .anyMatch(put -> !Objects.equals(OperationEffects.put(put), it.value())),
       it ->
-          "%s, %s is %s, but %s, which is %s"
+          Reason.of("%s, %s is %s, but %s, which is %s")
               .formatted(
                   phrase(it.finder()),
                   OperationFormatter.which(it),
@@ -50,7 +50,7 @@ enum ObjectAnomalyType {
       Certificate.Unfounded.class,
       it -> !it.puts().isEmpty(),
       it ->
-          "%s, but %s was %s only later: %s"
+          Reason.of("%s, but %s was %s only later: %s")
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
@@ -60,12 +60,12 @@ enum ObjectAnomalyType {
       "a lock released that was free",
       Certificate.Unfounded.class,
       it -> it.finder().f().equals("release"),
-      it -> "%s, but nobody had acquired it before".formatted(phrase(it.finder()))),
+      it -> Reason.of("%s, but nobody had acquired it before").formatted(phrase(it.finder()))),
   NEVER_WRITTEN(
       "a value out of nowhere",
       Certificate.Unfounded.class,
       it ->
-          "%s, but nobody had %s %s before"
+          Reason.of("%s, but nobody had %s %s before")
               .formatted(phrase(it.finder()), OperationFormatter.put(it), value(it.value()))),
 
   LOST_WRITE(
@@ -73,34 +73,37 @@ enum ObjectAnomalyType {
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.LOST_WRITE,
       it ->
-          "%s, although %s before that %s began. The last read on every node that answered found the old value"
+          Reason.of(
+                  "%s, although %s before that %s began. The last read on every node that answered"
+                      + " found the old value")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ(
       "stale read",
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.SEEN_WRITE,
       it ->
-          "%s, although %s before that %s began"
+          Reason.of("%s, although %s before that %s began")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ_OR_LOST_WRITE(
       "stale read",
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.UNSEEN_WRITE,
       it ->
-          ("%s, although %s before that %s began. Nobody read that or a newer value, so the write"
-                  + " may also be lost")
+          Reason.of(
+                  "%s, although %s before that %s began. Nobody read that or a newer value, so the"
+                      + " write may also be lost")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   OLDER_THAN_SEEN(
       "stale read",
       Certificate.Overwritten.class,
       it ->
-          "%s, although a newer value had been read before that %s began: %s"
+          Reason.of("%s, although a newer value had been read before that %s began: %s")
               .formatted(phrase(it.finder()), it.finder().f(), phrase(it.since()))),
   SEEN_BEFORE(
       "stale read",
       Certificate.CameBack.class,
       it ->
-          "%s, although %s had been seen and overwritten before that %s began: %s"
+          Reason.of("%s, although %s had been seen and overwritten before that %s began: %s")
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
@@ -110,7 +113,7 @@ enum ObjectAnomalyType {
       "reads that exclude each other",
       Certificate.Disagreement.class,
       it ->
-          "%s and %s, although each value had been written before the other read began"
+          Reason.of("%s and %s, although each value had been written before the other read began")
               .formatted(phrase(it.one()), phrase(it.other()))),
 
   LOST_UPDATE(
@@ -118,14 +121,14 @@ enum ObjectAnomalyType {
       Certificate.TakenTwice.class,
       it -> it.last().f().equals("cas"),
       it ->
-          "%s, but %s was there only %s: one of them overwrote the other"
+          Reason.of("%s, but %s was there only %s: one of them overwrote the other")
               .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
   LOCK_HELD_TWICE(
       "a lock held twice",
       Certificate.TakenTwice.class,
       it -> it.last().f().equals("acquire"),
       it ->
-          "%s, but %s in between"
+          Reason.of("%s, but %s in between")
               .formatted(
                   list(it.receivers()),
                   it.times() == 1
@@ -135,31 +138,33 @@ enum ObjectAnomalyType {
       "a lock released that was free",
       Certificate.TakenTwice.class,
       it -> it.last().f().equals("release"),
-      it -> "%s, but it was acquired only %s".formatted(list(it.receivers()), times(it.times()))),
+      it ->
+          Reason.of("%s, but it was acquired only %s")
+              .formatted(list(it.receivers()), times(it.times()))),
   TAKEN_TWICE(
       "taken twice",
       Certificate.TakenTwice.class,
       it ->
-          "%s, but %s was added only %s"
+          Reason.of("%s, but %s was added only %s")
               .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
       it ->
-          "%s and %s, but nobody released it in between"
+          Reason.of("%s and %s, but nobody released it in between")
               .formatted(phrase(it.first()), phrase(it.second()))),
   TOKEN_FELL(
       "a token that does not grow",
       Certificate.TokenFell.class,
       it ->
-          "%s, although an earlier token was not smaller: %s"
+          Reason.of("%s, although an earlier token was not smaller: %s")
               .formatted(phrase(it.later()), phrase(it.earlier()))),
 
   OVERTAKEN(
       "wrong order",
       Certificate.Overtaken.class,
       it ->
-          "%s, although %s was ahead of it in the queue: %s, then %s"
+          Reason.of("%s, although %s was ahead of it in the queue: %s, then %s")
               .formatted(
                   phrase(it.dequeue()),
                   value(it.ahead().getLast().invocation().value()),
@@ -176,14 +181,14 @@ enum ObjectAnomalyType {
       "wrong order",
       Certificate.NotSmallest.class,
       it ->
-          "%s, although a smaller value was in the queue all the time: %s"
+          Reason.of("%s, although a smaller value was in the queue all the time: %s")
               .formatted(phrase(it.dequeue()), list(it.inside()))),
   UNDER_ANOTHER(
       "wrong order",
       Certificate.PoppedFromBelow.class,
       it -> it.pushes().size() == 2,
       it ->
-          "%s, although %s was above it: %s, then %s"
+          Reason.of("%s, although %s was above it: %s, then %s")
               .formatted(
                   phrase(it.pops().getFirst()),
                   value(it.pushes().getLast().invocation().value()),
@@ -193,14 +198,14 @@ enum ObjectAnomalyType {
       "wrong order",
       Certificate.PoppedFromBelow.class,
       it ->
-          "%s, but at least one of these values was below another one when it was popped"
+          Reason.of("%s, but at least one of these values was below another one when it was popped")
               .formatted(list(it.pops()))),
   NOT_LAST_IN(
       "wrong order",
       Certificate.NoOrder.class,
       it -> it.refused().f().equals("pop") && it.isCertain(),
       it ->
-          "%s, but the stack was %s, with its top last"
+          Reason.of("%s, but the stack was %s, with its top last")
               .formatted(phrase(it.refused()), either(it.possible()))),
 
   LOST_ELEMENT(
@@ -208,40 +213,43 @@ enum ObjectAnomalyType {
       Certificate.Lost.class,
       it -> it.read().f().equals("read"),
       it ->
-          "%s without %s, although %s before that read began"
+          Reason.of("%s without %s, although %s before that read began")
               .formatted(
                   phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
   LOST_MEMBER(
       "lost element",
       Certificate.Lost.class,
       it ->
-          "%s, but %s was there: %s, and nobody removed it since"
+          Reason.of("%s, but %s was there: %s, and nobody removed it since")
               .formatted(
                   phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
   WENT_BACK(
       "a read that goes back",
       Certificate.Shrunk.class,
       it ->
-          "%s, although an earlier read found more and nothing is ever removed: %s"
+          Reason.of("%s, although an earlier read found more and nothing is ever removed: %s")
               .formatted(phrase(it.later()), phrase(it.earlier()))),
   TWO_ORDERS(
       "reads that exclude each other",
       Certificate.Apart.class,
       it -> OperationEffects.haveSameElements(it.one(), it.other()),
       it ->
-          "%s and %s: the same elements in different orders"
+          Reason.of("%s and %s: the same elements in different orders")
               .formatted(phrase(it.one()), phrase(it.other()))),
   APART(
       "reads that exclude each other",
       Certificate.Apart.class,
       it ->
-          "%s and %s: each lacks something that the other found, but nothing is ever removed"
+          Reason.of(
+                  "%s and %s: each lacks something that the other found, but nothing is ever"
+                      + " removed")
               .formatted(phrase(it.one()), phrase(it.other()))),
   MISORDERED(
       "wrong order",
       Certificate.Misordered.class,
       it ->
-          "%s, which has %s without %s before it, although %s was added first: %s, then %s"
+          Reason.of(
+                  "%s, which has %s without %s before it, although %s was added first: %s, then %s")
               .formatted(
                   phrase(it.read()),
                   value(it.second().invocation().value()),
@@ -254,20 +262,22 @@ enum ObjectAnomalyType {
       "impossible count",
       Certificate.Miscounted.class,
       it -> it.count() < 0,
-      it -> "%s, but no number of additions gives that count".formatted(phrase(it.read()))),
+      it ->
+          Reason.of("%s, but no number of additions gives that count")
+              .formatted(phrase(it.read()))),
   COUNT_FELL(
       "lost additions",
       Certificate.Miscounted.class,
       it -> it.since().isPresent() && !it.isTooMany(),
       it ->
-          "%s, although an earlier read found more and nothing was subtracted: %s"
+          Reason.of("%s, although an earlier read found more and nothing was subtracted: %s")
               .formatted(phrase(it.read()), list(it.since().stream().toList()))),
   TOO_MANY(
       "more than was added",
       Certificate.Miscounted.class,
       Certificate.Miscounted::isTooMany,
       it ->
-          "%s, but %s had begun by then"
+          Reason.of("%s, but %s had begun by then")
               .formatted(
                   phrase(it.read()),
                   it.count() == 0 ? "no addition" : "only " + additions(it.count()))),
@@ -275,7 +285,7 @@ enum ObjectAnomalyType {
       "lost additions",
       Certificate.Miscounted.class,
       it ->
-          "%s, although at least %s had completed before that read began"
+          Reason.of("%s, although at least %s had completed before that read began")
               .formatted(phrase(it.read()), additions(it.count()))),
 
   REPEATED_ELEMENT(
@@ -283,7 +293,7 @@ enum ObjectAnomalyType {
       Certificate.NoOrder.class,
       it -> OperationEffects.repeated(it.refused(), it.operations()).isPresent(),
       it ->
-          "%s, which has %s more often than it was added"
+          Reason.of("%s, which has %s more often than it was added")
               .formatted(
                   phrase(it.refused()),
                   value(OperationEffects.repeated(it.refused(), it.operations()).orElseThrow()))),
@@ -292,13 +302,13 @@ enum ObjectAnomalyType {
       Certificate.NoOrder.class,
       Certificate.NoOrder::isCertain,
       it ->
-          "%s, but the state was %s in every possible order"
+          Reason.of("%s, but the state was %s in every possible order")
               .formatted(phrase(it.refused()), either(it.possible()))),
   NO_ORDER(
       "no order",
       Certificate.NoOrder.class,
       it ->
-          "%s, but no possible order of the operations gives that result%s"
+          Reason.of("%s, but no possible order of the operations gives that result%s")
               .formatted(
                   phrase(it.refused()),
                   it.possible().isEmpty()
@@ -311,16 +321,16 @@ enum ObjectAnomalyType {
 
   private final String title;
   private final Predicate<Certificate> applies;
-  private final Function<Certificate, String> evidence;
+  private final Function<Certificate, Reason> evidence;
 
   /** Creates the type for all certificates of a class to which no earlier type applies. */
   <C extends Certificate> ObjectAnomalyType(
-      String title, Class<C> of, Function<C, String> evidence) {
+      String title, Class<C> of, Function<C, Reason> evidence) {
     this(title, of, it -> true, evidence);
   }
 
   <C extends Certificate> ObjectAnomalyType(
-      String title, Class<C> of, Predicate<C> when, Function<C, String> evidence) {
+      String title, Class<C> of, Predicate<C> when, Function<C, Reason> evidence) {
     this.title = title;
     this.applies = it -> of.isInstance(it) && when.test(of.cast(it));
     this.evidence = it -> evidence.apply(of.cast(it));
@@ -348,11 +358,11 @@ enum ObjectAnomalyType {
    *
    * @param key of the object, if the sentence is to name it
    */
-  String sentence(Certificate certificate, @Nullable Object key) {
-    String words = evidence.apply(certificate) + (this == TOLD ? "" : ".");
+  Reason sentence(Certificate certificate, @Nullable Object key) {
+    Reason words = Reason.of(evidence.apply(certificate), this == TOLD ? "" : ".");
     if (certificate instanceof Certificate.Told told && !told.isTitled()) {
-      return (key == null ? "" : "key " + key + ": ") + words;
+      return Reason.of(key == null ? "" : "key " + key + ": ", words);
     }
-    return certificate.rule() + (key == null ? "" : " on key " + key) + ": " + words;
+    return Reason.of(certificate.rule(), key == null ? "" : " on key " + key, ": ", words);
   }
 }

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -23,46 +22,47 @@ final class OperationFormatter {
 
   private OperationFormatter() {}
 
-  static String phrase(Operation operation) {
-    Op invocation = operation.invocation();
-    return "process %d %s (%s)"
-        .formatted(
-            operation.process(),
-            deed(operation) + (operation.isFailed() ? ", which failed" : ""),
-            where(operation, invocation.index()));
+  static Reason phrase(Operation operation) {
+    String failure = operation.isFailed() ? ", which failed" : "";
+    return Reason.of("process %d %s%s%s")
+        .formatted(operation.process(), deed(operation), failure, where(operation, true));
   }
 
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */
-  static String who(Operation operation) {
-    return "process %d, %s"
-        .formatted(operation.process(), where(operation, operation.invocation().index()));
+  static Reason who(Operation operation) {
+    return Reason.of("process ", operation.process(), where(operation, false));
   }
 
   /** Joins two operations by "then"; formats only one if both are the same. */
-  static String thenOther(Operation first, Operation second) {
-    return first.equals(second) ? phrase(first) : phrase(first) + ", then " + phrase(second);
+  static Reason thenOther(Operation first, Operation second) {
+    return first.equals(second)
+        ? phrase(first)
+        : Reason.of(phrase(first), ", then ", phrase(second));
   }
 
   /** Joins values by "or": {@code 3, 5 or nil}. */
   static String either(List<String> states) {
-    return joined(states, " or ");
+    return joined(states.stream().map(Reason::of).toList(), " or ").toString();
   }
 
-  private static String joined(List<String> words, String beforeLast) {
+  private static Reason joined(List<Reason> words, String beforeLast) {
     return words.size() < 2
-        ? String.join("", words)
-        : String.join(", ", words.subList(0, words.size() - 1)) + beforeLast + words.getLast();
+        ? Reason.join("", words)
+        : Reason.of(
+            Reason.join(", ", words.subList(0, words.size() - 1)), beforeLast, words.getLast());
   }
 
   /**
    * Lists operations, at most a few: {@code process 1 wrote 1 (ops 0-1), process 2 wrote 2 (ops
    * 2-3) and 7 more}.
    */
-  static String list(List<Operation> operations) {
-    List<String> named =
+  static Reason list(List<Operation> operations) {
+    List<Reason> named =
         operations.stream().limit(NAMED_MAX).map(OperationFormatter::phrase).toList();
     int more = operations.size() - named.size();
-    return more > 0 ? String.join(", ", named) + " and " + more + " more" : joined(named, " and ");
+    return more > 0
+        ? Reason.of(Reason.join(", ", named), " and ", more, " more")
+        : joined(named, " and ");
   }
 
   /** What an operation takes values from: a queue or a stack. */
@@ -71,10 +71,10 @@ final class OperationFormatter {
   }
 
   /** The evidence that an operation did not find the object empty, although it says so. */
-  static String neverEmpty(Certificate.NeverEmpty it) {
+  static Reason neverEmpty(Certificate.NeverEmpty it) {
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
-    return "%s, although it was never empty during that %s: %s"
+    return Reason.of("%s, although it was never empty during that %s: %s")
         .formatted(phrase(it.dequeue()), it.dequeue().f(), list(puts));
   }
 
@@ -237,13 +237,11 @@ final class OperationFormatter {
         : text;
   }
 
-  private static String where(Operation operation, long invoked) {
-    if (operation.completion().isEmpty()) {
-      return "op %d, never completed".formatted(invoked);
-    }
-    long completed = operation.completion().get().index();
-    return operation.isUnknown()
-        ? "ops %d-%d, outcome unknown".formatted(invoked, completed)
-        : "ops %d-%d".formatted(invoked, completed);
+  private static Reference where(Operation operation, boolean isApart) {
+    String remark =
+        operation.completion().isEmpty()
+            ? Reference.Position.NEVER_COMPLETED
+            : operation.isUnknown() ? "outcome unknown" : "";
+    return Reference.Position.of(operation, remark, isApart);
   }
 }

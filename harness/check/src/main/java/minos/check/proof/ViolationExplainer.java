@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import minos.history.Operation;
 import minos.model.Model;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +16,12 @@ public final class ViolationExplainer {
 
   private ViolationExplainer() {}
 
-  public static String sentence(Certificate certificate) {
+  public static Reason sentence(Certificate certificate) {
     return sentence(certificate, null);
   }
 
   /** The sentence with the key of the object, if it has one: {@code stale read on key 3: ...}. */
-  public static String sentence(Certificate certificate, @Nullable Object key) {
+  public static Reason sentence(Certificate certificate, @Nullable Object key) {
     return ObjectAnomalyType.of(certificate).sentence(certificate, key);
   }
 
@@ -32,7 +31,7 @@ public final class ViolationExplainer {
   }
 
   /** Formats an operation, such as {@code process 3 read 2 (ops 1801-1807)}. */
-  public static String phrase(Operation operation) {
+  public static Reason phrase(Operation operation) {
     return OperationFormatter.phrase(operation);
   }
 
@@ -43,16 +42,17 @@ public final class ViolationExplainer {
    * @param refused the operation that no order explains
    * @param history all operations on the object
    */
-  public static List<String> inFull(
+  public static List<Reason> inFull(
       Model<?> model, Certificate certificate, Operation refused, List<Operation> history) {
-    List<String> lines = new ArrayList<>(CertificateExplainer.of(certificate));
+    List<Reason> lines = new ArrayList<>(CertificateExplainer.of(certificate));
     lines.addAll(tried(model, certificate, refused));
     unknown(refused, history).ifPresent(lines::add);
     lines.add(
-        new CertificateCheck(model, history)
-            .objection(certificate)
-            .map(objection -> "An independent check could not confirm this. " + objection)
-            .orElse("An independent check of the history confirms this."));
+        Reason.of(
+            new CertificateCheck(model, history)
+                .objection(certificate)
+                .map(objection -> "An independent check could not confirm this. " + objection)
+                .orElse("An independent check of the history confirms this.")));
     return lines;
   }
 
@@ -74,16 +74,18 @@ public final class ViolationExplainer {
         .orElse(List.of());
   }
 
-  private static List<String> tried(Model<?> model, Certificate certificate, Operation refused) {
+  private static List<Reason> tried(Model<?> model, Certificate certificate, Operation refused) {
     List<Operation> some = mayHaveHappened(certificate);
     Optional<ExhaustiveOrderSearch.Outcome> tried = tryAll(model, certificate, refused);
     if (tried.isEmpty()) {
       return List.of();
     }
     ExhaustiveOrderSearch.Outcome outcome = tried.get();
-    List<String> lines = new ArrayList<>();
+    List<Reason> lines = new ArrayList<>();
     lines.add(
-        "No legal order of these %d operations agrees with real time (%d configuration%s tried)."
+        Reason.of(
+                "No legal order of these %d operations agrees with real time (%d configuration%s"
+                    + " tried).")
             .formatted(
                 some.size(), outcome.configurations(), outcome.configurations() == 1 ? "" : "s"));
     for (List<Step> prefix : outcome.longest()) {
@@ -115,23 +117,24 @@ public final class ViolationExplainer {
         .toList();
   }
 
-  private static String longest(List<Step> prefix, List<Operation> some, boolean first) {
+  private static Reason longest(List<Step> prefix, List<Operation> some, boolean first) {
     List<Operation> placed = prefix.stream().map(Step::operation).toList();
     List<Operation> left =
         some.stream().filter(one -> one.isOk() && !placed.contains(one)).toList();
-    String steps =
+    List<Reason> steps =
         prefix.stream()
-            .map(step -> phrase(step.operation()) + " -> " + OperationFormatter.cut(step.state()))
-            .collect(Collectors.joining("; "));
-    String then =
+            .map(step ->
+                Reason.of(phrase(step.operation()), " -> ", OperationFormatter.cut(step.state())))
+            .toList();
+    Reason then =
         left.size() == 1
-            ? "this is not possible: " + phrase(left.getFirst())
-            : "no other operation is possible";
-    return "%s: %s. Then %s."
-        .formatted(first ? "A longest legal order" : "Another one", steps, then);
+            ? Reason.of("this is not possible: ", phrase(left.getFirst()))
+            : Reason.of("no other operation is possible");
+    return Reason.of("%s: %s. Then %s.")
+        .formatted(first ? "A longest legal order" : "Another one", Reason.join("; ", steps), then);
   }
 
-  private static Optional<String> unknown(Operation refused, List<Operation> history) {
+  private static Optional<Reason> unknown(Operation refused, List<Operation> history) {
     List<Operation> unknown =
         history.stream()
             .filter(Operation::isUnknown)
@@ -142,11 +145,13 @@ public final class ViolationExplainer {
     }
     return Optional.of(
         unknown.size() == 1
-            ? "One operation of unknown outcome may have happened at any time, but cannot explain"
-                + " this: "
-                + OperationFormatter.list(unknown)
-                + "."
-            : "%d operations of unknown outcome may have happened at any time, but cannot explain this: %s."
+            ? Reason.of(
+                    "One operation of unknown outcome may have happened at any time, but cannot"
+                        + " explain this: %s.")
+                .formatted(OperationFormatter.list(unknown))
+            : Reason.of(
+                    "%d operations of unknown outcome may have happened at any time, but cannot"
+                        + " explain this: %s.")
                 .formatted(unknown.size(), OperationFormatter.list(unknown)));
   }
 }

@@ -12,6 +12,9 @@ import minos.check.Verdict;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
+import minos.check.proof.ViolationExplainer;
 import minos.history.Columns;
 import minos.model.Model;
 
@@ -84,7 +87,7 @@ public record BoundedStaleness(
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
-        verdict.reasons().stream().map(reason -> allowance + reason).toList(),
+        Reasons.map(verdict.reasons(), reason -> Reason.of(allowance, reason)),
         List.of(),
         verdict.counterexample().map(example -> withAllowance(allowance, example)));
   }
@@ -94,6 +97,9 @@ public record BoundedStaleness(
         example.refused(),
         example.possible(),
         new Certificate.Told(
-            "too old a read", example.certificate().operations(), allowance + example.sentence()));
+            "too old a read",
+            example.certificate().operations(),
+            Reason.of(allowance, ViolationExplainer.sentence(example.certificate())),
+            false));
   }
 }

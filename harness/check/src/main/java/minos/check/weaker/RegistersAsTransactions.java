@@ -15,6 +15,8 @@ import minos.check.Budget;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -51,16 +53,18 @@ final class RegistersAsTransactions {
       case INVALID ->
           Optional.of(
               Verdict.invalid(
-                  name,
-                  SequentialConsistency.NO_ORDER
-                      + " "
-                      + verdict
-                          .reasons()
-                          .getFirst()
-                          .replaceFirst("\\. This violates [^.]*", "")
-                          .replace("'s txn (", "'s operation (")));
+                  name, Reason.of(SequentialConsistency.NO_ORDER, " ", ofOperations(verdict))));
       case UNKNOWN -> Optional.empty();
     };
+  }
+
+  /** The first reason, without the words that speak of transactions. */
+  private static Reason ofOperations(Verdict verdict) {
+    return Reasons.in(verdict.reasons())
+        .getFirst()
+        .mapTexts(text ->
+            text.replaceFirst("\\. This violates [^.]*", "")
+                .replaceFirst("'s txn$", "'s operation"));
   }
 
   private static IntStream operations(OperationsByProcess<?> programs) {

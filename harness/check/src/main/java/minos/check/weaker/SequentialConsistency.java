@@ -10,6 +10,7 @@ import minos.check.ModelTrust;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
+import minos.check.proof.Reason;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.model.Model;
@@ -56,7 +57,9 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     if (unfounded.isPresent()) {
       return Verdict.invalid(
           NAME,
-          "%s Nobody wrote the value that %s needs, and it cannot have been the initial one by then."
+          Reason.of(
+                  "%s Nobody wrote the value that %s needs, and it cannot have been the initial one"
+                      + " by then.")
               .formatted(NO_ORDER, describe(history, programs, unfounded.getAsInt())));
     }
     long begun = budget.nanoClock().getAsLong();
@@ -109,29 +112,27 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 Math.max(complete.furthest(), guessing.furthest())));
   }
 
-  private static String describe(Columns history, OperationsByProcess<?> programs, int number) {
+  private static Reason describe(Columns history, OperationsByProcess<?> programs, int number) {
     Operation operation = history.operation(number);
-    return "process %d's %s%s with value %s (ops %d-%d)"
-        .formatted(
-            operation.process(),
-            operation.f(),
-            operation.key() == null ? "" : " of key " + operation.key(),
-            programs.call(number).result(),
-            operation.invocation().index(),
-            operation.completion().orElseThrow().index());
+    String key = operation.key() == null ? "" : " of key " + operation.key();
+    return Reason.naming(
+        operation, operation.f() + key + " with value " + programs.call(number).result(), "");
   }
 
   private static <S> Verdict refused(
       Columns history, OperationsByProcess<S> programs, InterleavingSearch<S> search) {
-    List<String> stuck =
+    List<Reason> stuck =
         search.stuck().stream()
             .map(one ->
-                describe(history, programs, one.operation()) + " finds the state " + one.state())
+                Reason.of(
+                    describe(history, programs, one.operation()), " finds the state ", one.state()))
             .toList();
     return Verdict.invalid(
         NAME,
-        NO_ORDER
-            + " The longest beginning of such an order that may lead on has %,d of %,d operations; after it, %s."
-                .formatted(search.furthest(), programs.required(), String.join(", and ", stuck)));
+        Reason.of(
+                "%s The longest beginning of such an order that may lead on has %,d of %,d"
+                    + " operations; after it, %s.")
+            .formatted(
+                NO_ORDER, search.furthest(), programs.required(), Reason.join(", and ", stuck)));
   }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import minos.check.proof.Reason;
 import minos.history.Columns;
-import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,7 @@ final class SessionOrder {
   }
 
   /** The first, as a sentence. */
-  Optional<String> violation() {
+  Optional<Reason> violation() {
     Map<Integer, Session> sessions = new HashMap<>();
     for (int op = 0; op < history.size(); op++) {
       if (!history.isOk(op)) {
@@ -136,10 +136,10 @@ final class SessionOrder {
     return history.fAt(history.f(op));
   }
 
-  private String sentence(int before, int read) {
+  private Reason sentence(int before, int read) {
 
     Object key = history.keyAt(history.key(read));
-    return "A client went back%s: %s found %s, although %s had %s %s."
+    return Reason.of("A client went back%s: %s found %s, although %s had %s %s.")
         .formatted(
             key == null ? "" : " at key " + key,
             describe(read),
@@ -149,13 +149,7 @@ final class SessionOrder {
             isRead.test(before) || setsRegister(before) ? state(before) : argument(before));
   }
 
-  private String describe(int op) {
-    Operation operation = history.operation(op);
-    return "process %d's %s (ops %d-%d)"
-        .formatted(
-            operation.process(),
-            operation.f(),
-            operation.invocation().index(),
-            operation.completion().orElseThrow().index());
+  private Reason describe(int op) {
+    return Reason.naming(history.operation(op), f(op), "");
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import minos.check.Counterexample;
 import minos.check.Counterexamples;
 import minos.check.Verdict;
+import minos.check.proof.Reason;
 import minos.check.proof.Step;
 import minos.check.proof.ViolationExplainer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public record Contradiction(
     OptionalLong refused,
     String rule,
     String sentence,
-    String keyedSentence,
+    Reason keyedSentence,
     Details details) {
 
   /**

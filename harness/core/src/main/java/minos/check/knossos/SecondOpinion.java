@@ -3,9 +3,9 @@ package minos.check.knossos;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.proof.Reasons;
 
 /** The verdict of Minos on a history, and that of Knossos on the same history. */
 public record SecondOpinion(Verdict minos, Verdict knossos) {
@@ -68,7 +68,7 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
           new Verdict(
               minos.validity() == Validity.INVALID ? Validity.INVALID : Validity.UNKNOWN,
               minos.checker(),
-              Stream.concat(Stream.of(disagreement()), minos.reasons().stream()).toList(),
+              Reasons.concat(List.of(disagreement()), minos.reasons()),
               both);
     };
   }

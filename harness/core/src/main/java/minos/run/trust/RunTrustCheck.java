@@ -1,6 +1,5 @@
 package minos.run.trust;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,8 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.cluster.Capability;
 import minos.fault.FaultRecord;
 import minos.run.RunResult;
@@ -92,9 +93,8 @@ public final class RunTrustCheck {
     return new Verdict(
         Validity.INVALID,
         trust.checker(),
-        Stream.concat(failures.stream(), Stream.of(trust))
-            .flatMap(part -> part.reasons().stream())
-            .toList(),
+        Reasons.concat(
+            failures.stream().flatMap(part -> part.reasons().stream()).toList(), trust.reasons()),
         Stream.concat(failures.stream(), trust.parts().stream()).toList());
   }
 
@@ -102,7 +102,7 @@ public final class RunTrustCheck {
     return new Verdict(
         trust.validity().and(part.validity()),
         trust.checker(),
-        Stream.concat(trust.reasons().stream(), part.reasons().stream()).toList(),
+        Reasons.concat(trust.reasons(), part.reasons()),
         Stream.concat(trust.parts().stream(), Stream.of(part)).toList());
   }
 
@@ -114,10 +114,12 @@ public final class RunTrustCheck {
 
   /** A copy of the verdict on a run that does not name the load, which explains no violation. */
   public static Verdict withoutLoad(Verdict trust) {
-    List<String> reasons = new ArrayList<>(trust.reasons());
-    trust.parts().stream()
-        .filter(RunTrustCheck::blamesLoad)
-        .forEach(load -> reasons.removeAll(load.reasons()));
+    List<String> ofLoad =
+        trust.parts().stream()
+            .filter(RunTrustCheck::blamesLoad)
+            .flatMap(load -> load.reasons().stream())
+            .toList();
+    List<String> reasons = Reasons.without(trust.reasons(), ofLoad);
     return blamesLoad(trust)
         ? new Verdict(
             trust.validity(),
@@ -176,10 +178,11 @@ public final class RunTrustCheck {
    *
    * @param cause a sentence
    */
-  public static Verdict stoppedAt(Verdict trust, RunResult result, String when, String cause) {
-    List<String> reasons = new ArrayList<>(trust.reasons());
-    stopReason(result).ifPresent(reasons::remove);
-    reasons.addFirst("The run was stopped at %s. %s".formatted(when, cause));
+  public static Verdict stoppedAt(Verdict trust, RunResult result, String when, Reason cause) {
+    List<String> reasons =
+        Reasons.concat(
+            Reasons.of(Reason.of("The run was stopped at %s. %s").formatted(when, cause)),
+            Reasons.without(trust.reasons(), stopReason(result).stream().toList()));
     return new Verdict(
         trust.validity().and(Validity.UNKNOWN), trust.checker(), reasons, trust.parts());
   }

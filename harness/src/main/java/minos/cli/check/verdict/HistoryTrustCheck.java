@@ -1,8 +1,11 @@
 package minos.cli.check.verdict;
 
+import java.util.List;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.anomaly.transaction.TransactionSteps;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.read.event.MissingEventCounts;
 import minos.results.RunVerdicts;
 import minos.run.trust.SuccessRate;
@@ -23,7 +26,7 @@ public final class HistoryTrustCheck {
   public static Verdict of(Verdict verdict, SuccessRate successes) {
     return verdict.validity() == Validity.INVALID
         ? verdict
-        : successes.tooFew().map(why -> doubted(verdict, why)).orElse(verdict);
+        : successes.tooFew().map(why -> doubted(verdict, Reason.of(why))).orElse(verdict);
   }
 
   /**
@@ -43,7 +46,7 @@ public final class HistoryTrustCheck {
         isInvalid
             ? "Skipped lines may have caused this violation (%s). Fix them and check again."
             : "Skipped lines may hide a violation (%s). Fix them and check again.";
-    return doubted(verdict, why.formatted(omissions.words()));
+    return doubted(verdict, Reason.of(why).formatted(omissions.words()));
   }
 
   /**
@@ -55,12 +58,14 @@ public final class HistoryTrustCheck {
         : steps
             .firstIncomplete()
             .map(where ->
-                doubted(verdict, "Only a part of a transaction was checked: " + where + "."))
+                doubted(
+                    verdict,
+                    Reason.of("Only a part of a transaction was checked: %s.").formatted(where)))
             .orElse(verdict);
   }
 
-  private static Verdict doubted(Verdict verdict, String why) {
-    Verdict doubt = Verdict.unknown(RECORDING, why);
+  private static Verdict doubted(Verdict verdict, Reason why) {
+    Verdict doubt = new Verdict(Validity.UNKNOWN, RECORDING, Reasons.of(why), List.of());
     Verdict whole = RunVerdicts.combine(verdict, doubt);
     return new Verdict(Validity.UNKNOWN, whole.checker(), whole.reasons(), whole.parts());
   }

@@ -17,6 +17,7 @@ import minos.check.Verdict;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
 import minos.check.proof.ViolationExplainer;
 import minos.cli.check.choice.CheckOptions;
 import minos.history.Columns;
@@ -42,7 +43,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
    *
    * @param explainsAll whether the history is valid with it
    */
-  record Hint(String text, boolean explainsAll) {}
+  record Hint(Reason text, boolean explainsAll) {}
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> of(Verdict verdict) {
@@ -121,14 +122,16 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->
-          Optional.of(new Hint(hint + ": the history is then " + checker.name() + ".", true));
-      case UNKNOWN -> Optional.of(new Hint(hint + ".", false));
+          Optional.of(
+              new Hint(Reason.of(hint, ": the history is then ", checker.name(), "."), true));
+      case UNKNOWN -> Optional.of(new Hint(Reason.of(hint, "."), false));
       case INVALID ->
           explainsMore(trial, before)
               ? Contradiction.of(trial)
                   .map(rest ->
                       new Hint(
-                          hint + ", but this violation remains: " + rest.keyedSentence(), false))
+                          Reason.of(hint, ", but this violation remains: ", rest.keyedSentence()),
+                          false))
               : Optional.empty();
     };
   }

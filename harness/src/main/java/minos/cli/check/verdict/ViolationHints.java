@@ -15,6 +15,7 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.Linearizability;
+import minos.check.proof.Reasons;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
@@ -61,7 +62,7 @@ public final class ViolationHints {
     Optional<InitialValueHint.Hint> initial =
         new InitialValueHint(columns, choice.checker(), limits).of(result.verdict());
     if (initial.isPresent()) {
-      List<String> text = List.of(initial.get().text());
+      List<String> text = Reasons.of(initial.get().text());
       return initial.get().explainsAll()
           ? result.withHints(text)
           : result.with(verdict -> withFirst(text, verdict));
@@ -75,7 +76,7 @@ public final class ViolationHints {
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
-        Stream.concat(reasons.stream(), verdict.reasons().stream()).toList(),
+        Reasons.concat(reasons, verdict.reasons()),
         verdict.parts(),
         verdict.counterexample());
   }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.aggregate.OperationGraph;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +140,9 @@ public final class KafkaCheck {
   private void checkSend(KafkaSteps.@Nullable Message before, KafkaSteps.Message message) {
     if (before != null && before.at() >= message.at()) {
       findings.wrong(
-          "%s received offset %d in log %s, but an earlier message of the same client has offset %d."
+          Reason.of(
+                  "%s received offset %d in log %s, but an earlier message of the same client has"
+                      + " offset %d.")
               .formatted(
                   part.describe(message.operation()), message.at(), message.log(), before.at()),
           message.operation(),
@@ -151,34 +154,37 @@ public final class KafkaCheck {
     int poll = message.operation();
     Optional<Integer> send = log(message).sender(message.text());
     if (send.isEmpty()) {
-      findings.wrong(returned(message) + ", which nobody sent.", poll);
+      findings.wrong(Reason.of(returned(message), ", which nobody sent."), poll);
     } else if (part.isFailed(send.get())) {
       findings.wrong(
-          "%s, although %s had failed.".formatted(returned(message), part.describe(send.get())),
+          Reason.of("%s, although %s had failed.")
+              .formatted(returned(message), part.describe(send.get())),
           poll,
           send.get());
     } else if (send.get() == poll) {
-      findings.wrong(returned(message) + ", which it had sent itself and not yet committed.", poll);
+      findings.wrong(
+          Reason.of(returned(message), ", which it had sent itself and not yet committed."), poll);
     } else if (part.f(poll).equals(KafkaSteps.TXN)) {
       deliveries.edge(send.get(), poll);
     }
   }
 
-  private String returned(KafkaSteps.Message message) {
-    return "%s returned %s from log %s"
+  private Reason returned(KafkaSteps.Message message) {
+    return Reason.of("%s returned %s from log %s")
         .formatted(part.describe(message.operation()), message.text(), message.log());
   }
 
   /** Checks that a client receives the messages of a log in order and misses none. */
   private void checkOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
     if (before.at() >= message.at()) {
-      findings.wrong(returnedAfter(before, message) + ".", message.operation(), before.operation());
+      findings.wrong(
+          Reason.of(returnedAfter(before, message), "."), message.operation(), before.operation());
       return;
     }
     KafkaSteps.Message next = log(message).after(before.at());
     if (next.at() < message.at()) {
       findings.wrong(
-          "%s, and skipped the message at offset %d, which is known from %s."
+          Reason.of("%s, and skipped the message at offset %d, which is known from %s.")
               .formatted(
                   returnedAfter(before, message), next.at(), part.describe(next.operation())),
           message.operation(),
@@ -191,7 +197,9 @@ public final class KafkaCheck {
     KafkaSteps.Message first = log(message).first();
     if (first.at() < message.at()) {
       findings.wrong(
-          "%s began log %s at offset %d, and skipped the message at offset %d, which is known from %s."
+          Reason.of(
+                  "%s began log %s at offset %d, and skipped the message at offset %d, which is"
+                      + " known from %s.")
               .formatted(
                   part.describe(message.operation()),
                   message.log(),
@@ -203,8 +211,8 @@ public final class KafkaCheck {
     }
   }
 
-  private String returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
-    return "%s returned offset %d of log %s after offset %d"
+  private Reason returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
+    return Reason.of("%s returned offset %d of log %s after offset %d")
         .formatted(part.describe(message.operation()), message.at(), message.log(), before.at());
   }
 
@@ -212,8 +220,10 @@ public final class KafkaCheck {
     List<Integer> cycle = deliveries.cycle();
     if (!cycle.isEmpty()) {
       findings.wrong(
-          "Each of these polled a message of the one before it, and the first one of the last (G1c): %s."
-              .formatted(cycle.stream().map(part::describe).collect(Collectors.joining(", "))),
+          Reason.of(
+                  "Each of these polled a message of the one before it, and the first one of the"
+                      + " last (G1c): %s.")
+              .formatted(Reason.join(", ", cycle.stream().map(part::describe).toList())),
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
     }
@@ -227,7 +237,8 @@ public final class KafkaCheck {
           .filter(send -> !message.isSent() && part.invoked(send) > part.completed(poll))
           .ifPresent(send ->
               findings.wrong(
-                  "%s before %s began.".formatted(returned(message), part.describe(send)),
+                  Reason.of("%s before %s began.")
+                      .formatted(returned(message), part.describe(send)),
                   poll,
                   send));
     }

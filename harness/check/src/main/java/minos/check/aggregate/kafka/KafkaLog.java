@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /** What is known of one log: who sent each message, which offset it has, and whether it arrived. */
 final class KafkaLog {
@@ -47,7 +48,7 @@ final class KafkaLog {
     KafkaSteps.Message sameOffset = byOffset.putIfAbsent(message.at(), message);
     if (sameOffset != null && !sameOffset.text().equals(message.text())) {
       findings.wrong(
-          "Offset %d of log %s has two messages: %s in %s, and %s in %s."
+          Reason.of("Offset %d of log %s has two messages: %s in %s, and %s in %s.")
               .formatted(
                   message.at(),
                   message.log(),
@@ -61,7 +62,7 @@ final class KafkaLog {
     KafkaSteps.Message same = firstOf.putIfAbsent(message.text(), message);
     if (same != null && same.at() != message.at()) {
       findings.wrong(
-          "Message %s is twice in log %s: at offset %d in %s, and at offset %d in %s."
+          Reason.of("Message %s is twice in log %s: at offset %d in %s, and at offset %d in %s.")
               .formatted(
                   message.text(),
                   message.log(),

@@ -8,6 +8,7 @@ import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.aggregate.kafka.KafkaSteps.Message;
+import minos.check.proof.Reason;
 
 /** Checks that the logs still have, in the end, every message that was acknowledged or polled. */
 final class KafkaLossCheck {
@@ -129,7 +130,7 @@ final class KafkaLossCheck {
 
   private void reportLoss(String loss, Message example, int finalRead) {
     findings.wrong(
-        "%s. For example, %s %s before %s."
+        Reason.of("%s. For example, %s %s before %s.")
             .formatted(
                 loss,
                 part.describe(example.operation()),
@@ -143,7 +144,9 @@ final class KafkaLossCheck {
     if (!lost.isEmpty()) {
       int send = lost.getFirst().operation();
       findings.wrong(
-          "Nobody ever received %s, although later ones arrived. The first was acknowledged to %s."
+          Reason.of(
+                  "Nobody ever received %s, although later ones arrived. The first was acknowledged"
+                      + " to %s.")
               .formatted(list(lost), part.describe(send)),
           send);
     }

@@ -1,6 +1,7 @@
 package minos.check.aggregate.revision;
 
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Change(int source, long revision, String key, @Nullable Object value) {
   /** Such as {@code process 3's watch (ops 12-17) got the value 5 of a at revision 8}. */
-  String describe(ObjectHistory part) {
-    return "%s %s %s%s at revision %d"
+  Reason describe(ObjectHistory part) {
+    return Reason.of("%s %s %s%s at revision %d")
         .formatted(
             part.describe(source),
             ChangeLog.isWrite(part.f(source)) ? "has" : "got",

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,7 @@ final class ChangeLog {
     if (other != null) {
       violations.add(
           Violations.Rule.ONE_HISTORY,
-          "%s and %s have both made revision %d."
+          Reason.of("%s and %s have both made revision %d.")
               .formatted(part.describe(other), part.describe(transaction), revision),
           transaction,
           other);
@@ -83,7 +84,7 @@ final class ChangeLog {
         && !mayBeDeleted(change.key(), change.source())) {
       violations.add(
           Violations.Rule.ONE_HISTORY,
-          change.describe(part) + ", which nobody made.",
+          Reason.of(change.describe(part), ", which nobody made."),
           change.source());
       return;
     }
@@ -96,7 +97,7 @@ final class ChangeLog {
     if (other.isPresent()) {
       violations.add(
           Violations.Rule.ONE_HISTORY,
-          "%s, but %s.".formatted(change.describe(part), other.get().describe(part)),
+          Reason.of("%s, but %s.").formatted(change.describe(part), other.get().describe(part)),
           change.source(),
           other.get().source());
     } else if (same.putIfAbsent(change.key(), change) == null) {
@@ -115,14 +116,14 @@ final class ChangeLog {
     if (writer == null) {
       violations.add(
           Violations.Rule.ONE_HISTORY,
-          change.describe(part) + ", which nobody wrote.",
+          Reason.of(change.describe(part), ", which nobody wrote."),
           change.source());
       return false;
     }
     if (part.isFailed(writer) || part.invoked(writer) > part.completed(change.source())) {
       violations.add(
           Violations.Rule.ONE_HISTORY,
-          "%s, although %s %s."
+          Reason.of("%s, although %s %s.")
               .formatted(
                   change.describe(part),
                   part.describe(writer),

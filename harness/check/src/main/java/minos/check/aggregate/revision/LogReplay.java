@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 import minos.history.read.text.TextExcerpt;
 import minos.model.Call;
 import minos.model.EtcdStore;
@@ -109,7 +110,7 @@ final class LogReplay {
       if (!fits) {
         violations.add(
             Violations.Rule.RESULTS,
-            "%s, but no transaction makes that revision of %s."
+            Reason.of("%s, but no transaction makes that revision of %s.")
                 .formatted(change.describe(part), MODEL.describe(state)),
             change.source());
       }
@@ -127,7 +128,7 @@ final class LogReplay {
     if (!MODEL.fitsAt(state, call)) {
       violations.add(
           Violations.Rule.RESULTS,
-          "%s of %s returned %s, but the changes until then leave %s."
+          Reason.of("%s of %s returned %s, but the changes until then leave %s.")
               .formatted(
                   part.describe(operation),
                   TextExcerpt.ofJson(call.argument()),

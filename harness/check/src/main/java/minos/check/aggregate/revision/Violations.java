@@ -3,6 +3,7 @@ package minos.check.aggregate.revision;
 import java.util.EnumSet;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
+import minos.check.proof.Reason;
 
 /** Tells the first violation of each rule, since it repeats in many later operations. */
 final class Violations {
@@ -27,7 +28,7 @@ final class Violations {
   /**
    * @param refused the operation that cannot be right beside the others
    */
-  void add(Rule rule, String sentence, int refused, int... others) {
+  void add(Rule rule, Reason sentence, int refused, int... others) {
     if (broken.add(rule)) {
       findings.wrong(sentence, refused, others);
     }

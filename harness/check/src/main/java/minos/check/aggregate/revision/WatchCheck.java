@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 import minos.model.Call;
 import minos.model.EtcdCalls;
 import minos.model.EtcdStore;
@@ -126,7 +127,9 @@ public final class WatchCheck {
       } else if (revision < reached || (revision == reached && changes.contains(operation))) {
         violations.add(
             Violations.Rule.REAL_TIME,
-            "%s has revision %d, but %s, which began only when that had ended, %s revision %d."
+            Reason.of(
+                    "%s has revision %d, but %s, which began only when that had ended, %s revision"
+                        + " %d.")
                 .formatted(
                     part.describe(highest),
                     reached,
@@ -176,7 +179,7 @@ public final class WatchCheck {
         .ifPresent(last ->
             violations.add(
                 Violations.Rule.RESULTS,
-                "%s found %s unchanged from revision %d to %d, but %s."
+                Reason.of("%s found %s unchanged from revision %d to %d, but %s.")
                     .formatted(
                         part.describe(operation),
                         found.key(),
@@ -198,7 +201,7 @@ public final class WatchCheck {
         .ifPresent(last ->
             violations.add(
                 Violations.Rule.RESULTS,
-                "%s did not find %s at revision %d, but %s."
+                Reason.of("%s did not find %s at revision %d, but %s.")
                     .formatted(part.describe(read), last.key(), revision, last.describe(part)),
                 read,
                 last.source()));
@@ -214,7 +217,7 @@ public final class WatchCheck {
         .ifPresent(owner ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
-                "%s ended at revision %d, but %s had made revision %d before."
+                Reason.of("%s ended at revision %d, but %s had made revision %d before.")
                     .formatted(
                         part.describe(all.operation()),
                         reached,
@@ -241,7 +244,7 @@ public final class WatchCheck {
         .ifPresent(write ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
-                "No watch ever got the value %s of %s, not even %s."
+                Reason.of("No watch ever got the value %s of %s, not even %s.")
                     .formatted(part.element(write), part.describe(write), part.describe(all)),
                 all,
                 write));

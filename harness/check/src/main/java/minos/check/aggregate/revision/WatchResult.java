@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * What a watch has returned: <code>{"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}
@@ -77,7 +78,7 @@ record WatchResult(
       if (change.revision() <= start) {
         violations.add(
             Violations.Rule.NOT_BEFORE_START,
-            "%s, although it had asked for the changes after revision %d."
+            Reason.of("%s, although it had asked for the changes after revision %d.")
                 .formatted(change.describe(part), start),
             operation);
         return;
@@ -85,7 +86,7 @@ record WatchResult(
       if (change.revision() <= after || change.revision() < position || !keys.add(change.key())) {
         violations.add(
             Violations.Rule.ONCE_IN_ORDER,
-            "%s after revision %d: again, or out of order."
+            Reason.of("%s after revision %d: again, or out of order.")
                 .formatted(change.describe(part), position),
             operation);
         return;
@@ -99,7 +100,7 @@ record WatchResult(
           .ifPresent(missed ->
               violations.add(
                   Violations.Rule.NONE_MISSED,
-                  "%s right after revision %d, but %s: it has missed that change."
+                  Reason.of("%s right after revision %d, but %s: it has missed that change.")
                       .formatted(change.describe(part), position, missed.describe(part)),
                   operation,
                   missed.source()));
@@ -109,18 +110,20 @@ record WatchResult(
 
   private void check(Progress notice, ObjectHistory part, ChangeLog log, Violations violations) {
     long position = reached(notice.position());
-    String told =
-        "%s was told at revision %d that it had all changes up to revision %d"
+    Reason told =
+        Reason.of("%s was told at revision %d that it had all changes up to revision %d")
             .formatted(part.describe(operation), position, notice.revision());
     if (notice.revision() < position) {
       violations.add(
-          Violations.Rule.PROGRESS_FORWARD, told + ": its progress goes back.", operation);
+          Violations.Rule.PROGRESS_FORWARD,
+          Reason.of(told, ": its progress goes back."),
+          operation);
     }
     log.first(position, notice.revision())
         .ifPresent(missed ->
             violations.add(
                 Violations.Rule.PROGRESS_AFTER_CHANGES,
-                "%s, but %s.".formatted(told, missed.describe(part)),
+                Reason.of("%s, but %s.").formatted(told, missed.describe(part)),
                 operation,
                 missed.source()));
   }

@@ -3,6 +3,7 @@ package minos.check.aggregate.visibility;
 import java.util.List;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row for a key
@@ -25,7 +26,7 @@ public final class AdyaG2Check {
     List<Integer> inserts = part.okByEnd("insert");
     if (inserts.size() > 1) {
       findings.wrong(
-          "%s and %s both succeeded, so neither saw the row of the other (G2)."
+          Reason.of("%s and %s both succeeded, so neither saw the row of the other (G2).")
               .formatted(part.describe(inserts.get(0)), part.describe(inserts.get(1))),
           inserts.get(1),
           inserts.get(0));
@@ -35,7 +36,8 @@ public final class AdyaG2Check {
         .findFirst()
         .ifPresent(read ->
             findings.wrong(
-                "%s found the rows of both inserts, so neither saw that of the other (G2)."
+                Reason.of(
+                        "%s found the rows of both inserts, so neither saw that of the other (G2).")
                     .formatted(part.describe(read)),
                 read));
     if (inRealTime && inserts.size() == 1) {
@@ -47,7 +49,8 @@ public final class AdyaG2Check {
           .findFirst()
           .ifPresent(read ->
               findings.wrong(
-                  "%s lacks the row of %s.".formatted(part.describe(read), part.describe(insert)),
+                  Reason.of("%s lacks the row of %s.")
+                      .formatted(part.describe(read), part.describe(insert)),
                   read,
                   insert));
     }

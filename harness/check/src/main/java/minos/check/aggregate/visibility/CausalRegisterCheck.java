@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code causal}. One client after another reads a register that begins
@@ -62,11 +63,11 @@ public final class CausalRegisterCheck {
       possible.add(part.element(operation));
     } else if (saysNothing && !possible.contains(0L)) {
       findings.note(
-          "%s found nil after a write; Jepsen takes that for a read without a result."
+          Reason.of("%s found nil after a write; Jepsen takes that for a read without a result.")
               .formatted(part.describe(operation)));
     } else if (!saysNothing && !possible.contains(value)) {
       findings.wrong(
-          "%s found %s, but the register held %s."
+          Reason.of("%s found %s, but the register held %s.")
               .formatted(
                   part.describe(operation),
                   value == null ? "nil" : value,
@@ -82,7 +83,7 @@ public final class CausalRegisterCheck {
     Object position = previous < 0 ? null : part.field(previous, POSITION);
     if (!"init".equals(link) && !Objects.equals(link, position)) {
       findings.wrong(
-          "%s follows position %s, but the last one seen is %s."
+          Reason.of("%s follows position %s, but the last one seen is %s.")
               .formatted(part.describe(operation), link, position),
           operation,
           previous < 0 ? operation : previous);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code causal-reverse}. Each write inserts an element, and a read
@@ -41,7 +42,7 @@ public final class CausalReverseCheck {
         Integer write = writes.get(element);
         if (write == null || part.isFailed(write)) {
           findings.finding(
-              "%s found %s, %s."
+              Reason.of("%s found %s, %s.")
                   .formatted(
                       part.describe(read),
                       element,
@@ -57,7 +58,7 @@ public final class CausalReverseCheck {
           .findFirst()
           .ifPresent(missed ->
               findings.wrong(
-                  "%s found %s, but not %s, although %s had completed before %s began."
+                  Reason.of("%s found %s, but not %s, although %s had completed before %s began.")
                       .formatted(
                           part.describe(read),
                           part.element(later),

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * Checks the two workloads that Jepsen calls {@code dirty-read}. In one, a write sets all rows to a
@@ -55,7 +56,7 @@ public final class DirtyReadCheck {
         Integer write = writes.get(value);
         if (write != null && part.isFailed(write)) {
           findings.wrong(
-              "%s found %s, although %s had failed."
+              Reason.of("%s found %s, although %s had failed.")
                   .formatted(part.describe(read), value, part.describe(write)),
               read,
               write);
@@ -63,7 +64,8 @@ public final class DirtyReadCheck {
       }
       if (values.size() > 1) {
         findings.finding(
-            "%s found the values of several writes: %s.".formatted(part.describe(read), values),
+            Reason.of("%s found the values of several writes: %s.")
+                .formatted(part.describe(read), values),
             read);
       }
     }
@@ -89,7 +91,7 @@ public final class DirtyReadCheck {
       if (!missing.isEmpty()) {
         int witness = Objects.requireNonNull(known.get(missing.getFirst()));
         findings.wrong(
-            "%s lacks %s. The first is known from %s."
+            Reason.of("%s lacks %s. The first is known from %s.")
                 .formatted(
                     part.describe(read), ObjectHistory.some(missing), part.describe(witness)),
             read,

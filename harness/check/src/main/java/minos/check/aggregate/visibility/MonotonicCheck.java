@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.aggregate.OperationGraph;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,11 +90,15 @@ public final class MonotonicCheck {
   private void report(List<Integer> cycle) {
     if (!cycle.isEmpty()) {
       findings.wrong(
-          "A counter fell. Each of these found a lower value than the next or ended before it began, and so did the last one with the first: %s."
+          Reason.of(
+                  "A counter fell. Each of these found a lower value than the next or ended before"
+                      + " it began, and so did the last one with the first: %s.")
               .formatted(
-                  cycle.stream()
-                      .map(one -> part.describe(one) + " with " + counters(one))
-                      .collect(Collectors.joining(", "))),
+                  Reason.join(
+                      ", ",
+                      cycle.stream()
+                          .map(one -> Reason.of(part.describe(one), " with ", counters(one)))
+                          .toList())),
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
     }
@@ -126,7 +131,7 @@ public final class MonotonicCheck {
       if (number(read, before, VALUE).compareTo(number(read, row, VALUE)) >= 0
           || number(read, before, "sts").compareTo(number(read, row, "sts")) > 0) {
         findings.wrong(
-            "%s found %s after %s, but values must rise with their timestamps."
+            Reason.of("%s found %s after %s, but values must rise with their timestamps.")
                 .formatted(part.describe(read), row, before),
             read);
       }
@@ -140,9 +145,10 @@ public final class MonotonicCheck {
         .filter(add -> part.isOk(add) != found.contains(number(add, part.result(add), VALUE)))
         .forEach(add ->
             findings.wrong(
-                (part.isOk(add)
-                        ? "%s lacks the row of %s."
-                        : "%s found the row of %s, which had failed.")
+                Reason.of(
+                        part.isOk(add)
+                            ? "%s lacks the row of %s."
+                            : "%s found the row of %s, which had failed.")
                     .formatted(part.describe(read), part.describe(add)),
                 read,
                 add));

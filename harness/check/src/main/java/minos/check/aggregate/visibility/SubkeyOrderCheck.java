@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,9 @@ public final class SubkeyOrderCheck {
                   part.wrong(read, "a read returns [key, subkeys], not " + part.result(read)));
       if (subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull)) {
         findings.wrong(
-            "%s found %s: it missed a subkey that was written before one that it had already found."
+            Reason.of(
+                    "%s found %s: it missed a subkey that was written before one that it had"
+                        + " already found.")
                 .formatted(part.describe(read), subkeys),
             read);
       }

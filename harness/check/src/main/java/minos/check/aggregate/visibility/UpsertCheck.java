@@ -3,6 +3,7 @@ package minos.check.aggregate.visibility;
 import java.util.List;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code upsert}. An {@code upsert} creates a record unless there is one,
@@ -21,7 +22,7 @@ public final class UpsertCheck {
     int first = upserts.isEmpty() ? -1 : upserts.getFirst();
     if (upserts.size() > 1) {
       findings.wrong(
-          "%s and %s both created the record."
+          Reason.of("%s and %s both created the record.")
               .formatted(part.describe(first), part.describe(upserts.get(1))),
           upserts.get(1),
           first);
@@ -33,14 +34,15 @@ public final class UpsertCheck {
     for (int read : part.okByEnd("read")) {
       List<?> ids = part.list(read).orElse(List.of());
       id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
-      String found = "%s found the records %s".formatted(part.describe(read), ids);
+      Reason found = Reason.of("%s found the records %s").formatted(part.describe(read), ids);
       if (ids.size() > 1) {
-        findings.wrong(found + ", but only one may exist.", read);
+        findings.wrong(Reason.of(found, ", but only one may exist."), read);
       } else if (ids.isEmpty()
           ? first >= 0 && part.completed(first) < part.invoked(read)
           : !mayExist || !ids.contains(id)) {
         findings.finding(
-            found + ", but " + (mayExist ? "the id is " + id : "none was created") + ".", read);
+            Reason.of(found, ", but ", mayExist ? "the id is " + id : "none was created", "."),
+            read);
       }
     }
     return findings;

@@ -3,7 +3,6 @@ package minos.check.anomaly.checker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.check.anomaly.graph.Cycle;
 import minos.check.anomaly.graph.DependencyGraph;
@@ -12,6 +11,7 @@ import minos.check.anomaly.transaction.MicroOp;
 import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
 import minos.check.anomaly.transaction.Transactions;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Explains an anomaly in sentences: why each transaction of a cycle must come before the next. */
@@ -21,61 +21,65 @@ record AnomalyText(Transactions transactions) {
    * Explains a cycle: {@code T1 < T2, because T2 read x as [1], with 1 that T1 appended; ...},
    * followed by the transactions. Ends without a full stop.
    */
-  String of(Cycle cycle) {
+  Reason of(Cycle cycle) {
     List<Cycle.Link> links = cycle.links();
     int size = links.size();
-    String order =
+    List<Reason> order =
         IntStream.range(0, size)
             .mapToObj(at -> {
               String one = "T" + (at + 1);
               String other = "T" + ((at + 1) % size + 1);
               int next = links.get((at + 1) % size).transaction();
-              return "%s%s < %s, because %s"
+              return Reason.of("%s%s < %s, because %s")
                   .formatted(
                       at == size - 1 ? "but " : "",
                       one,
                       other,
                       because(links.get(at), next, one, other));
             })
-            .collect(Collectors.joining("; "));
-    String names =
+            .toList();
+    List<Reason> names =
         IntStream.range(0, size)
             .mapToObj(at ->
-                "T%d is %s".formatted(at + 1, transactions.describe(links.get(at).transaction())))
-            .collect(Collectors.joining(", "));
-    return order + ". " + names;
+                Reason.of("T%d is %s")
+                    .formatted(at + 1, transactions.describe(links.get(at).transaction())))
+            .toList();
+    return Reason.of(Reason.join("; ", order), ". ", Reason.join(", ", names));
   }
 
   /** Explains why the versions of a key have no order. Ends without a full stop. */
-  String of(OrderSearch.Contradiction why) {
+  Reason of(OrderSearch.Contradiction why) {
     OrderSearch.OrderConflict misfit = why.misfit();
     String key = String.valueOf(transactions.key(misfit.key()));
-    String writer = transactions.describe(misfit.writer());
-    String other = transactions.describe(misfit.other());
-    String words =
+    Reason writer = transactions.describe(misfit.writer());
+    Reason other = transactions.describe(misfit.other());
+    Reason words =
         misfit.reader() < 0
-            ? ("%s and %s both wrote %s, so one of them must have committed before the other began,"
-                    + " but the reads rule out both orders")
+            ? Reason.of(
+                    "%s and %s both wrote %s, so one of them must have committed before the other"
+                        + " began, but the reads rule out both orders")
                 .formatted(writer, other, key)
-            : ("%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it did so"
-                    + " before that write or after that read")
+            : Reason.of(
+                    "%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it"
+                        + " did so before that write or after that read")
                 .formatted(transactions.describe(misfit.reader()), key, writer, other, key);
     List<Integer> more = new ArrayList<>(why.transactions());
     more.removeAll(List.of(misfit.writer(), misfit.other(), misfit.reader()));
     return more.isEmpty()
         ? words
-        : words
-            + ", as these show: "
-            + more.stream().map(transactions::describe).collect(Collectors.joining(", "));
+        : Reason.of(
+            words,
+            ", as these show: ",
+            Reason.join(", ", more.stream().map(transactions::describe).toList()));
   }
 
   /**
    * Explains that a read lacks the write of a transaction that it had seen. Ends without a full
    * stop.
    */
-  String ofMissed(int read, int seen, String how) {
+  Reason ofMissed(int read, int seen, String how) {
     StepColumns steps = transactions.steps();
-    return "%s read %s as %s, without the write of %s, %s"
+    return Reason.of("%s read %s as %s, without the write of %s, %s")
         .formatted(
             transactions.describe(steps.transaction(read)),
             transactions.key(steps.key(read)),
@@ -84,10 +88,11 @@ record AnomalyText(Transactions transactions) {
             how);
   }
 
-  private String because(Cycle.Link link, int next, String one, String other) {
+  private Reason because(Cycle.Link link, int next, String one, String other) {
     if (link.kinds() == DependencyGraph.SEEN) {
       StepColumns steps = transactions.steps();
-      return "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key"
+      return Reason.of(
+              "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key")
           .formatted(
               transactions.describe(steps.transaction(link.key())),
               one,
@@ -95,6 +100,10 @@ record AnomalyText(Transactions transactions) {
               value(transactions.values().get(steps.value(link.key()))),
               other);
     }
+    return Reason.of(dependency(link, next, one, other));
+  }
+
+  private String dependency(Cycle.Link link, int next, String one, String other) {
     if ((link.kinds() & (DependencyGraph.WW | DependencyGraph.WR | DependencyGraph.RW)) == 0) {
       return (link.kinds() & DependencyGraph.REALTIME) != 0
           ? "%s had completed before %s began".formatted(one, other)

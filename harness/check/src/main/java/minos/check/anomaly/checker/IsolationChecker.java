@@ -17,6 +17,8 @@ import minos.check.anomaly.transaction.InitialValues;
 import minos.check.anomaly.transaction.TransactionParser;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.model.NilReads;
@@ -101,7 +103,8 @@ public final class IsolationChecker implements Checker {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Broken broken ->
           new Invalid(name, transactions, broken.anomalies()).verdict();
-      case IsolationResult.Undecided undecided -> Verdict.unknown(name, undecided.reason());
+      case IsolationResult.Undecided undecided ->
+          new Verdict(Validity.UNKNOWN, name, Reasons.of(undecided.reason()), List.of());
     };
   }
 
@@ -110,15 +113,16 @@ public final class IsolationChecker implements Checker {
 
     Verdict verdict() {
       FoundAnomaly worst = broken.getFirst();
-      List<String> reasons = new ArrayList<>();
-      broken.forEach(found -> reasons.add(found.anomaly().name() + ": " + evidence(found)));
-      reasons.add(summary());
+      List<Reason> reasons = new ArrayList<>();
+      broken.forEach(
+          found -> reasons.add(Reason.of(found.anomaly().name(), ": ", evidence(found))));
+      reasons.add(Reason.of(summary()));
       return new Verdict(
-          Validity.INVALID, name, List.copyOf(reasons), List.of(), Optional.of(shown(worst)));
+          Validity.INVALID, name, Reasons.of(reasons), List.of(), Optional.of(shown(worst)));
     }
 
-    private static String evidence(FoundAnomaly found) {
-      return "%s. This %s.".formatted(found.words(), found.anomaly().verdict());
+    private static Reason evidence(FoundAnomaly found) {
+      return Reason.of("%s. This %s.").formatted(found.words(), found.anomaly().verdict());
     }
 
     private String summary() {

@@ -2,6 +2,7 @@ package minos.check.anomaly.checker;
 
 import java.util.List;
 import minos.check.anomaly.FoundAnomaly;
+import minos.check.proof.Reason;
 
 /** The result of checking a history against one isolation level. */
 sealed interface IsolationResult {
@@ -21,5 +22,9 @@ sealed interface IsolationResult {
    *
    * @param reason a whole sentence
    */
-  record Undecided(String reason) implements IsolationResult {}
+  record Undecided(Reason reason) implements IsolationResult {
+    Undecided(String reason) {
+      this(Reason.of(reason));
+    }
+  }
 }

@@ -13,6 +13,7 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.MicroOp;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.Transactions;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -283,7 +284,7 @@ final class ReadToWriteAssignments {
   }
 
   /** Explains in one sentence why not everything could be checked. */
-  String doubt() {
+  Reason doubt() {
     Reading reading = readings.stream().filter(Reading::isDoubtful).findFirst().orElseThrow();
     MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
     Object value =

@@ -7,6 +7,7 @@ import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.Isolation.Level;
 import minos.check.anomaly.transaction.Transactions;
+import minos.check.proof.Reason;
 
 /**
  * Checks histories in which a value was written several times, so that it is unknown which write a
@@ -88,7 +89,9 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isOver) 
         "; some values were written several times: if a read saw another of these writes, there is"
             + " another anomaly instead";
     List<FoundAnomaly> all =
-        broken.anomalies().stream().map(found -> found.withWords(found.words() + more)).toList();
+        broken.anomalies().stream()
+            .map(found -> found.withWords(Reason.of(found.words(), more)))
+            .toList();
     return new IsolationResult.Broken(all);
   }
 }

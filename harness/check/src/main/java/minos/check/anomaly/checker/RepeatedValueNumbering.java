@@ -16,6 +16,7 @@ import minos.check.anomaly.transaction.MicroOp;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the writes of repeated values, and finds the writes that a read may have seen. */
@@ -157,17 +158,20 @@ final class RepeatedValueNumbering {
     return age >= 0 ? age : Integer.MAX_VALUE / 2 - age;
   }
 
-  String doubt(int key, @Nullable Object value) {
+  Reason doubt(int key, @Nullable Object value) {
     List<Source> all = sources.get(key).getOrDefault(value, List.of());
-    String by =
+    Reason by =
         all.size() == 1
-            ? "was the initial value and was written again by " + where(all.getFirst())
-            : "was written twice, by %s and by %s".formatted(where(all.get(0)), where(all.get(1)));
-    return "Not everything could be checked: %s of key %s %s, so it is unknown which write a read saw. Write each value only once."
+            ? Reason.of("was the initial value and was written again by ", where(all.getFirst()))
+            : Reason.of("was written twice, by %s and by %s")
+                .formatted(where(all.get(0)), where(all.get(1)));
+    return Reason.of(
+            "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
+                + " saw. Write each value only once.")
         .formatted(value == null ? "nil" : value, transactions.key(key), by);
   }
 
-  private String where(Source source) {
+  private Reason where(Source source) {
     return transactions.describe(source.writer().number());
   }
 }

@@ -17,6 +17,7 @@ import minos.check.anomaly.transaction.MicroOp;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
 import minos.check.anomaly.transaction.Transactions;
+import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,14 +130,14 @@ public abstract class DependencyFinder {
     return String.valueOf(transactions.key(key));
   }
 
-  String where(int transaction) {
+  Reason where(int transaction) {
     return transactions.describe(transaction);
   }
 
   /**
    * Reports an anomaly that a read shows.
    *
-   * @param why what follows the value in the sentence
+   * @param why the text or {@link Reason} that follows the value in the sentence
    * @param others further transactions that show it
    */
   void report(
@@ -144,11 +145,12 @@ public abstract class DependencyFinder {
       int reader,
       int key,
       @Nullable Object value,
-      String why,
+      Object why,
       Integer... others) {
-    String read =
-        "%s read %s as %s, ".formatted(where(reader), keyName(key), Objects.toString(value, "nil"));
-    found.add(FoundAnomaly.of(kind, read + why, reader, others));
+    Reason read =
+        Reason.of("%s read %s as %s, ")
+            .formatted(where(reader), keyName(key), Objects.toString(value, "nil"));
+    found.add(FoundAnomaly.of(kind, Reason.of(read, why), reader, others));
   }
 
   private void contradictions() {
@@ -160,7 +162,10 @@ public abstract class DependencyFinder {
                   isOfCursors && access.updatesTwoVersions()
                       ? AnomalyType.Kind.G_CURSOR
                       : AnomalyType.Kind.INTERNAL,
-                  where(transaction.number()) + " " + access.contradiction(keyName(access.key())),
+                  Reason.of(
+                      where(transaction.number()),
+                      " ",
+                      access.contradiction(keyName(access.key()))),
                   transaction.number()));
         }
       }
@@ -194,7 +199,9 @@ public abstract class DependencyFinder {
     String more = updaters.size() == 2 ? "" : " (and %d more)".formatted(updaters.size() - 2);
     return FoundAnomaly.of(
         AnomalyType.Kind.LOST_UPDATE,
-        "%s and %s%s all read %s as %s and then wrote a new value, so at least one of them overwrote a write that it had not read"
+        Reason.of(
+                "%s and %s%s all read %s as %s and then wrote a new value, so at least one of them"
+                    + " overwrote a write that it had not read")
             .formatted(
                 where(updaters.get(0)),
                 where(updaters.get(1)),

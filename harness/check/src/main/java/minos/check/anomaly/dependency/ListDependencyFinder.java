@@ -13,6 +13,7 @@ import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
+import minos.check.proof.Reason;
 
 /**
  * Finds the dependencies between transactions that append to lists. The longest read of a list
@@ -169,7 +170,7 @@ final class ListDependencyFinder extends DependencyFinder {
       String why = "but appended %s itself only later".formatted(read.list().getLast());
       report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
     } else if (writer != reader && !write.last()) {
-      String why = "in the middle of what %s appended".formatted(where(writer));
+      Reason why = Reason.of("in the middle of what %s appended").formatted(where(writer));
       report(Kind.G1B, reader, order.key, read.list(), why, writer);
     } else {
       graph.edge(writer, reader, DependencyGraph.WR, order.key);

@@ -8,6 +8,7 @@ import minos.check.anomaly.AnomalyType.Kind;
 import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
+import minos.check.proof.Reason;
 
 /** Reports the reads of a list that no order of its appends explains. */
 final class ListReadCheck {
@@ -56,8 +57,8 @@ final class ListReadCheck {
     Optional<ListRead> odd =
         reads.stream().filter(read -> !read.isBeginningOf(longest)).findFirst();
     if (odd.isPresent()) {
-      String why =
-          "and %s as %s: neither is a prefix of the other"
+      Reason why =
+          Reason.of("and %s as %s: neither is a prefix of the other")
               .formatted(finder.where(longest.transaction()), longest.list());
       report(otherwise, number, odd.get(), why, longest.transaction());
     }
@@ -71,7 +72,9 @@ final class ListReadCheck {
         Object element = read.list().get(at);
         int abortedWriter = writer(number, element);
         if (transactions.get(abortedWriter).isAborted()) {
-          String why = "with %s, which %s appended".formatted(element, finder.where(abortedWriter));
+          Reason why =
+              Reason.of("with %s, which %s appended")
+                  .formatted(element, finder.where(abortedWriter));
           report(Kind.G1A, number, read, why, abortedWriter);
           updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
           return true;
@@ -86,8 +89,8 @@ final class ListReadCheck {
     for (Object above : later) {
       int writer = writer(number, above);
       if (isCommitted(writer)) {
-        String words =
-            "%s appended %s to %s after %s, which %s had appended"
+        Reason words =
+            Reason.of("%s appended %s to %s after %s, which %s had appended")
                 .formatted(
                     finder.where(writer),
                     above,
@@ -100,7 +103,7 @@ final class ListReadCheck {
     }
   }
 
-  private void report(Kind kind, int key, ListRead read, String why, Integer... others) {
+  private void report(Kind kind, int key, ListRead read, Object why, Integer... others) {
     finder.report(kind, read.transaction(), key, read.list(), why, others);
   }
 
@@ -108,7 +111,7 @@ final class ListReadCheck {
     finder.found.add(
         FoundAnomaly.of(
             isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
-            "%s appended %s to %s, but %s read %s"
+            Reason.of("%s appended %s to %s, but %s read %s")
                 .formatted(
                     finder.where(writer),
                     transactions.effect(writer, key).written(),

@@ -16,6 +16,7 @@ import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
+import minos.check.proof.Reason;
 
 /**
  * Finds the dependencies between transactions on registers. Little is known of the order of
@@ -89,7 +90,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
         report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
-      report(Kind.G1A, reader, key, value, "but " + where(writer) + " wrote that", writer);
+      report(Kind.G1A, reader, key, value, Reason.of("but ", where(writer), " wrote that"), writer);
     } else {
       seen.add(writer);
       graph.edge(writer, reader, DependencyGraph.WR, key);
@@ -99,7 +100,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
             reader,
             key,
             value,
-            "but " + where(writer) + " wrote that and then overwrote it",
+            Reason.of("but ", where(writer), " wrote that and then overwrote it"),
             writer);
       }
     }

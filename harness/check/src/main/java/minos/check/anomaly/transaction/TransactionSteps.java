@@ -1,6 +1,8 @@
 package minos.check.anomaly.transaction;
 
 import java.util.Optional;
+import minos.check.proof.Reason;
+import minos.check.proof.Reference;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
@@ -32,17 +34,16 @@ public final class TransactionSteps {
   }
 
   /** Describes the first committed transaction whose completion lacks a step of its invocation. */
-  public Optional<String> firstIncomplete() {
+  public Optional<Reason> firstIncomplete() {
     for (int operation = 0; operation < columns.size(); operation++) {
       int[] asked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
       int[] answered = asked.length == 0 ? asked : steps(columns.result(operation));
       for (int at = 0; at < asked.length; at++) {
         if (!take(asked[at], answered, at)) {
+          long index = columns.operation(operation).completion().orElseThrow().index();
           return Optional.of(
-              "the completion at index %d lacks the step %s of its invocation"
-                  .formatted(
-                      columns.operation(operation).completion().orElseThrow().index(),
-                      JsonLines.value(values.get(asked[at]))));
+              Reason.of("the completion at %s lacks the step %s of its invocation")
+                  .formatted(Reference.Moment.at(index), JsonLines.value(values.get(asked[at]))));
         }
       }
     }

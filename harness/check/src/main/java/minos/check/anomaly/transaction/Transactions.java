@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import minos.check.proof.Reason;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Indices;
@@ -233,11 +234,8 @@ public final class Transactions {
   }
 
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
-  public String describe(int number) {
-    long begun = operation(number).invocation().index();
-    String end =
-        operation(number).completion().map(completion -> "-" + completion.index()).orElse("");
-    String fate = isCommitted(number) ? "" : isAborted(number) ? ", aborted" : ", outcome unknown";
-    return "process %d's txn (ops %d%s%s)".formatted(process(number), begun, end, fate);
+  public Reason describe(int number) {
+    String fate = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
+    return Reason.naming(operation(number), "txn", fate);
   }
 }

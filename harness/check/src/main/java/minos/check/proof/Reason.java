@@ -1,0 +1,107 @@
+package minos.check.proof;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.history.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sentence, or a part of one, whose references to a history are not yet put into words. Stored
+ * verdicts name operations by their indices, and reports by their times.
+ */
+public final class Reason {
+  private static final Pattern SPECIFIER = Pattern.compile("%[^a-zA-Z%]*[a-zA-Z%]");
+
+  /** Texts and references; no two texts follow each other. */
+  private final List<Object> parts = new ArrayList<>();
+
+  private Reason() {}
+
+  /**
+   * Takes this text as a format, as {@link String#formatted} does, but keeps arguments that are
+   * reasons or references.
+   */
+  public Reason formatted(@Nullable Object... arguments) {
+    String format = toString();
+    Reason reason = new Reason();
+    Matcher specifier = SPECIFIER.matcher(format);
+    int end = 0;
+    for (int next = 0; specifier.find(); end = specifier.end()) {
+      Object argument = specifier.group().equals("%%") ? null : arguments[next++];
+      reason.add(format.substring(end, specifier.start()));
+      reason.add(
+          argument instanceof Reason || argument instanceof Reference
+              ? argument
+              : specifier.group().formatted(argument));
+    }
+    reason.add(format.substring(end));
+    return reason;
+  }
+
+  /** Concatenates texts, references and reasons. */
+  public static Reason of(Object... parts) {
+    Reason reason = new Reason();
+    List.of(parts).forEach(reason::add);
+    return reason;
+  }
+
+  public static Reason join(String separator, List<Reason> all) {
+    Reason reason = new Reason();
+    for (int at = 0; at < all.size(); at++) {
+      reason.add(of(at == 0 ? "" : separator, all.get(at)));
+    }
+    return reason;
+  }
+
+  /** Names an operation: {@code process 3's read (ops 12-17)}. */
+  public static Reason naming(Operation operation, String what, String remark) {
+    return of("process %d's %s%s")
+        .formatted(operation.process(), what, Reference.Position.of(operation, remark, true));
+  }
+
+  private void add(Object part) {
+    if (part instanceof Reason nested) {
+      nested.parts.forEach(this::add);
+    } else if (part instanceof Reference) {
+      parts.add(part);
+    } else {
+      parts.add(
+          !parts.isEmpty() && parts.getLast() instanceof String
+              ? parts.removeLast() + part.toString()
+              : part.toString());
+    }
+  }
+
+  /** A copy in which each text between references is changed. */
+  public Reason mapTexts(UnaryOperator<String> change) {
+    return of(
+        parts.stream()
+            .map(part -> part instanceof String text ? change.apply(text) : part)
+            .toArray());
+  }
+
+  public Stream<Reference> references() {
+    return parts.stream().filter(Reference.class::isInstance).map(Reference.class::cast);
+  }
+
+  /**
+   * @param names puts each reference into words
+   */
+  public String text(Function<Reference, String> names) {
+    return parts.stream()
+        .map(part -> part instanceof Reference place ? names.apply(place) : part.toString())
+        .collect(Collectors.joining());
+  }
+
+  /** The text with indices. */
+  @Override
+  public String toString() {
+    return text(Reference::byIndex);
+  }
+}

@@ -1,0 +1,103 @@
+package minos.report.run;
+
+import static minos.report.picture.OperationSpan.seconds;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.check.proof.Reason;
+import minos.check.proof.Reference;
+import minos.history.Columns;
+import minos.history.Op;
+import minos.history.Operation;
+import minos.report.picture.OperationSpan;
+import minos.report.picture.RecordedTimes;
+
+/**
+ * Names operations by their times, which tables and charts show, too: {@code process 6 read 3 at
+ * 14.213 s}. Other operations keep their indices.
+ *
+ * @param spans the operations, with the times that the report shows
+ */
+public record OperationTimes(List<OperationSpan> spans) {
+  /**
+   * The times for a reason about a recorded history; empty if they do not distinguish its
+   * operations: a history from a file may have no times, and that of an object in memory takes
+   * microseconds.
+   *
+   * @param history empty if only the contradiction is at hand
+   * @param core operations of the contradiction, with the times that the report shows
+   */
+  public static Optional<OperationTimes> ifDistinct(
+      Reason reason, Optional<Columns> history, List<OperationSpan> core) {
+    Map<Long, OperationSpan> spans = new HashMap<>();
+    core.forEach(span -> spans.put(span.index(), span));
+    history.ifPresent(columns ->
+        reason
+            .references()
+            .flatMap(place -> find(columns, place.index()).stream())
+            .map(RecordedTimes.of(columns)::of)
+            .forEach(span -> spans.putIfAbsent(span.index(), span)));
+    Set<String> times = new HashSet<>(Set.of(seconds(0)));
+    return spans.values().stream().allMatch(span -> times.add(seconds(span.waitedUntil())))
+        ? Optional.of(new OperationTimes(List.copyOf(spans.values())))
+        : Optional.empty();
+  }
+
+  public String text(Reason reason) {
+    return reason.text(place -> name(place).orElseGet(place::byIndex));
+  }
+
+  private Optional<String> name(Reference place) {
+    return switch (place) {
+      case Reference.Moment moment ->
+          spans.stream()
+              .flatMap(
+                  span -> Stream.concat(Stream.of(span.invoked()), Stream.ofNullable(span.ended())))
+              .filter(op -> op.index() == moment.index())
+              .findFirst()
+              .map(op -> seconds(op.time()));
+      case Reference.Position position ->
+          spans.stream()
+              .filter(span -> span.index() == position.index())
+              .findFirst()
+              .flatMap(span -> when(span, position.completed()))
+              .map(time ->
+                  position.remark().isEmpty() ? time : time + " (" + position.remark() + ")");
+    };
+  }
+
+  private static Optional<String> when(OperationSpan span, OptionalLong completed) {
+    return completed.isEmpty()
+        ? Optional.of(", begun at " + seconds(span.from()))
+        : Optional.ofNullable(span.ended())
+            .filter(ended -> ended.index() == completed.getAsLong())
+            .map(ended -> " at " + seconds(ended.time()));
+  }
+
+  /** The operation that has an event with this index. */
+  private static Optional<OperationSpan> find(Columns history, long index) {
+    int low = 0;
+    int high = history.events() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int event = history.event(middle);
+      Operation operation = history.operation(event >> 1);
+      Op op = (event & 1) == 0 ? operation.invocation() : operation.completion().orElseThrow();
+      if (op.index() == index) {
+        return Optional.of(OperationSpan.of(operation));
+      }
+      if (op.index() < index) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return Optional.empty();
+  }
+}
