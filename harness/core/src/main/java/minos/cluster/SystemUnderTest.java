@@ -294,17 +294,9 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
 
     /** A copy with a folder for the output of nodes that do not start. */
     public Setup leavingLogsIn(Path folder) {
+      Optional<Path> other = Optional.of(folder);
       return new Setup(
-          run,
-          deployment,
-          seed,
-          workload,
-          needs,
-          watched,
-          keep,
-          Optional.of(folder),
-          progress,
-          settings);
+          run, deployment, seed, workload, needs, watched, keep, other, progress, settings);
     }
 
     /** A copy with a progress listener. */

@@ -47,23 +47,12 @@ public enum BugClass {
     this.toEnable = toEnable;
   }
 
-  public String title() {
-    return title;
-  }
-
-  public Importance importance() {
-    return importance;
-  }
-
-  /** What a described store usually needs for its faults. */
-  public String toEnable() {
-    return toEnable;
-  }
-
-  /** The types that provoke these bugs; the first one is the usual one. */
-  public List<FaultType> types() {
-    return Stream.<FaultType>of(BuiltInFaultType.values())
-        .filter(type -> type.definition().provokes.contains(this))
-        .toList();
+  /** This class with the types that provoke its bugs. */
+  public FaultTopic topic() {
+    List<FaultType> types =
+        Stream.<FaultType>of(BuiltInFaultType.values())
+            .filter(type -> type.definition().provokes.contains(this))
+            .toList();
+    return new FaultTopic(title, importance, toEnable, types);
   }
 }

@@ -51,10 +51,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     List<NodeStates> lines = new ArrayList<>();
     for (String node : nodes) {
       List<StatePeriod> broken = new ArrayList<>();
-      for (FaultRecord fault : faults) {
-        broken(node, fault, end, broken);
-        cutOff(node, nodes, fault, end).ifPresent(broken::add);
-      }
+      faults.forEach(fault -> broken(node, nodes, fault, end).ifPresent(broken::add));
       broken.replaceAll(period -> untilServing(node, period, spans));
       List<StatePeriod> periods = new ArrayList<>();
       leading(node, notes, end).forEach(leads -> periods.add(untilDown(leads, broken)));
@@ -100,23 +97,28 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     return new StatePeriod(period.state(), period.from(), to, period.words());
   }
 
-  private static Optional<StatePeriod> cutOff(
+  /** The period in which a fault kept a node away; empty if it did not. */
+  private static Optional<StatePeriod> broken(
       String node, List<String> nodes, FaultRecord fault, long end) {
     Long from = fault.appliedNanos();
-    if (from == null || !(fault.value() instanceof FaultValue.CutLinks(Grudge grudge))) {
+    if (from == null) {
       return Optional.empty();
     }
-    long reached =
-        nodes.stream()
-            .filter(other -> !grudge.cuts(node, other) && !grudge.cuts(other, node))
-            .count();
+    long to = Objects.requireNonNullElse(fault.healedNanos(), end);
+    String label = fault.fault().label();
+    if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
+      long reached =
+          nodes.stream().filter(it -> !grudge.cuts(node, it) && !grudge.cuts(it, node)).count();
+      return Optional.of(
+              new StatePeriod(State.CUT_OFF, from, to, node + " reaches no majority: " + label))
+          .filter(any -> 2 * reached <= nodes.size());
+    }
+    boolean pauses = fault.fault().family() == Family.PAUSE;
+    String words = node + (pauses ? " is paused: " : " is down: ") + label;
     return Optional.of(
-            new StatePeriod(
-                State.CUT_OFF,
-                from,
-                Objects.requireNonNullElse(fault.healedNanos(), end),
-                node + " reaches no majority: " + fault.fault().label()))
-        .filter(any -> 2 * reached <= nodes.size());
+            new StatePeriod(pauses ? State.PAUSED : State.DOWN, from, Math.max(to, from), words))
+        .filter(any -> pauses || ENDING.contains(fault.fault().family()))
+        .filter(any -> fault.nodes().contains(node));
   }
 
   /**
@@ -153,21 +155,5 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   private static StatePeriod leads(TracedNodeEvent begun, long to) {
     String words = begun.node() + " leads" + (begun.term() == 0 ? "" : " term " + begun.term());
     return new StatePeriod(State.LEADS, begun.nanos(), to, words);
-  }
-
-  private static void broken(String node, FaultRecord fault, long end, List<StatePeriod> periods) {
-    Family family = fault.fault().family();
-    boolean pauses = family == Family.PAUSE;
-    if ((pauses || ENDING.contains(family))
-        && fault.appliedNanos() != null
-        && fault.nodes().contains(node)) {
-      long to = fault.healedNanos() == null ? end : fault.healedNanos();
-      periods.add(
-          new StatePeriod(
-              pauses ? State.PAUSED : State.DOWN,
-              fault.appliedNanos(),
-              Math.max(to, fault.appliedNanos()),
-              node + (pauses ? " is paused: " : " is down: ") + fault.fault().label()));
-    }
   }
 }

@@ -3,6 +3,7 @@ package minos.fault.schedule;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -151,6 +152,11 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
                   fault.askedNanos(),
                   healed == null ? OptionalLong.empty() : OptionalLong.of(healed),
                   fault.injection().trigger()));
+    }
+
+    /** Such as {@code kill-leader at 2.5 s}. */
+    public String labelWithTime() {
+      return String.format(Locale.ROOT, "%s at %.1f s", fault.label(), begin / 1e9);
     }
 
     /** Whether the fault, which has begun, is still active at this time. */

@@ -1,7 +1,6 @@
 package minos.fault.schedule;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +13,6 @@ import minos.fault.target.TargetChooser;
 
 /** Finds faults of a script that cannot be active at the same time. */
 final class FaultScriptConflicts {
-  private static final double NANOS_PER_SECOND = 1e9;
 
   private FaultScriptConflicts() {}
 
@@ -31,7 +29,7 @@ final class FaultScriptConflicts {
         if (why.isPresent()) {
           return Optional.of(
               "%s cannot begin while %s is active: %s"
-                  .formatted(described(next), described(open), why.get()));
+                  .formatted(next.labelWithTime(), open.labelWithTime(), why.get()));
         }
       }
     }
@@ -70,10 +68,5 @@ final class FaultScriptConflicts {
         && open instanceof Fault.Resolved(Fault as, FaultValue amounts)
         && next instanceof Fault.Resolved(Fault other, FaultValue others)
         && Set.copyOf(amounts.amounts().values()).equals(Set.copyOf(others.amounts().values()));
-  }
-
-  private static String described(Entry entry) {
-    return String.format(
-        Locale.ROOT, "%s at %.1f s", entry.fault().label(), entry.begin() / NANOS_PER_SECOND);
   }
 }

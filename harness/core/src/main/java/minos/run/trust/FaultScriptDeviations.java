@@ -46,13 +46,13 @@ final class FaultScriptDeviations {
     if (fault.hitNobody()) {
       return List.of(
           "Fault %s hit no node: %s."
-              .formatted(named(asked), String.join("; ", fault.injection().evidence())));
+              .formatted(asked.labelWithTime(), String.join("; ", fault.injection().evidence())));
     }
     long end = asked.end().orElse(Long.MAX_VALUE);
     return hasFixedTimes && end > asked.begin() && fault.askedNanos() >= end
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
-                .formatted(named(asked), seconds(end), seconds(fault.askedNanos())))
+                .formatted(asked.labelWithTime(), seconds(end), seconds(fault.askedNanos())))
         : List.of();
   }
 
@@ -92,7 +92,10 @@ final class FaultScriptDeviations {
   private static String neverBegun(
       List<FaultScript.Entry> missing, FaultScript script, RunResult result) {
     String some =
-        missing.stream().limit(NAMED_MAX).map(FaultScriptDeviations::named).collect(joining(", "));
+        missing.stream()
+            .limit(NAMED_MAX)
+            .map(FaultScript.Entry::labelWithTime)
+            .collect(joining(", "));
     return "%d of %d faults of %s never began: %s%s; %s."
         .formatted(
             missing.size(),
@@ -112,9 +115,5 @@ final class FaultScriptDeviations {
         ? "earlier faults took too long"
         : "the load ended at %s; use --time %s"
             .formatted(seconds(ended), Durations.label(script.time(Duration.ofNanos(ended))));
-  }
-
-  private static String named(FaultScript.Entry asked) {
-    return asked.fault().label() + " at " + seconds(asked.begin());
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.StateRequest;
 import minos.cluster.StoreEvent;
+import minos.fault.BugClass;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.run.BallastLimits;
@@ -94,7 +95,7 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
     boolean hasSnapshot =
         depth().count(StoreEvent.Kind.SNAPSHOT) > 0
             || UntestedFaults.counted(result.faults()).stream()
-                .anyMatch(FaultTopic.DAMAGED_SNAPSHOTS::has);
+                .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::has);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
       entries.add(entry(Importance.HIGH, "snapshots", none, LOWER_THRESHOLD));

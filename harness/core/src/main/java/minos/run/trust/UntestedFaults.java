@@ -3,11 +3,13 @@ package minos.run.trust;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.fault.BugClass;
 import minos.fault.CustomFaultType;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
+import minos.fault.FaultTopic;
 import minos.fault.FaultType;
 import minos.run.DescribedStore;
 import minos.run.RunPlan;
@@ -50,7 +52,7 @@ record UntestedFaults(
   private Stream<FaultTopic> topics() {
     return Stream.concat(
             CustomFaultType.named(support.custom()).stream().map(FaultTopic::custom),
-            FaultTopic.BUILT_IN.stream())
+            Stream.of(BugClass.values()).map(BugClass::topic))
         .filter(topic -> support.nodes() > 1 || !topic.family().has(FamilyTrait.NEEDS_PEERS));
   }
 
@@ -73,7 +75,7 @@ record UntestedFaults(
             && topic.types().getFirst().isSurvived()
             && support.canHit(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM || !hasTestedFamily(family, counted));
-    return isDescribed || topic.equals(FaultTopic.PARTITIONS) ? entry.required() : entry;
+    return isDescribed || topic.equals(BugClass.PARTITIONS.topic()) ? entry.required() : entry;
   }
 
   private static boolean hasTestedFamily(Fault.Family family, List<Fault> counted) {
@@ -117,7 +119,7 @@ record UntestedFaults(
     return entry(
         topic,
         reason,
-        topic.equals(FaultTopic.DAMAGED_SNAPSHOTS)
+        topic.equals(BugClass.DAMAGED_SNAPSHOTS.topic())
             ? "raise --time, or let the store take snapshots sooner"
             : "raise --time");
   }
