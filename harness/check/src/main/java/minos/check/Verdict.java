@@ -49,11 +49,6 @@ public record Verdict(
     return new Verdict(Validity.INVALID, checker, List.of(reason), List.of());
   }
 
-  /** Creates an invalid verdict with a reason that refers to operations. */
-  public static Verdict invalid(String checker, Reason reason) {
-    return new Verdict(Validity.INVALID, checker, Reasons.of(reason), List.of());
-  }
-
   /**
    * Combines verdicts: invalid outranks unknown, which outranks valid. The reasons are those of the
    * parts, in their order. Unknown if there are no parts.

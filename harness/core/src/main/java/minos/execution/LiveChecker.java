@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.check.ComposedChecker;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.online.LinearizabilityMonitor;
 import minos.check.online.LinearizabilityViolation;
 import minos.check.proof.Reasons;
@@ -146,7 +147,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   private Verdict unfinished(String why) {
     return violation
-        .map(found -> Verdict.invalid(NAME, found.reason()))
+        .map(found -> Verdicts.invalid(NAME, found.reason()))
         .orElseGet(() -> Verdict.unknown(NAME, why));
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import minos.check.Limits;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.online.LinearizabilityViolation;
 import minos.cli.check.input.CheckInput;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
@@ -60,7 +61,7 @@ final class FollowOption {
     }
     Verdict verdict =
         found
-            .map(violation -> Verdict.invalid("linearizable", violation.reason()))
+            .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
             .orElseGet(check::close);
     SuccessRate successes = new SuccessRate(counts(seen), errors);
     RunResult.Counts total = successes.total();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.check.proof.Reference.Moment;
@@ -119,7 +120,7 @@ class OperationTimesTest {
 
   @Test
   void keeps_its_operations_when_verdicts_are_combined() {
-    Verdict part = Verdict.invalid("key 1", Reason.of("process 2 wrote 4", position(2, 3, "")));
+    Verdict part = Verdicts.invalid("key 1", Reason.of("process 2 wrote 4", position(2, 3, "")));
 
     Verdict whole =
         RunVerdicts.combine(Verdict.of("all", List.of(part)), Verdict.unknown("run", "Stopped."));

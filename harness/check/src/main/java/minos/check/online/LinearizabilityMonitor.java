@@ -15,6 +15,7 @@ import minos.check.Budget;
 import minos.check.Limits;
 import minos.check.ModelTrust;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
 import minos.history.Op;
 import minos.model.ExternalModel;
@@ -206,7 +207,7 @@ public final class LinearizabilityMonitor {
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {
     Optional<Verdict> refuted =
-        object.violation().map(found -> Verdict.invalid(name, found.reason()));
+        object.violation().map(found -> Verdicts.invalid(name, found.reason()));
     return refuted
         .or(() -> object.unjudged().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() ->

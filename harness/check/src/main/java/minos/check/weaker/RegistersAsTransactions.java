@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.proof.Reason;
@@ -52,7 +53,7 @@ final class RegistersAsTransactions {
       case VALID -> Optional.of(Verdict.valid(name));
       case INVALID ->
           Optional.of(
-              Verdict.invalid(
+              Verdicts.invalid(
                   name, Reason.of(SequentialConsistency.NO_ORDER, " ", ofOperations(verdict))));
       case UNKNOWN -> Optional.empty();
     };

@@ -9,6 +9,7 @@ import minos.check.Limits;
 import minos.check.ModelTrust;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Reason;
 import minos.history.Columns;
@@ -55,7 +56,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     }
     OptionalInt unfounded = programs.firstUnfounded();
     if (unfounded.isPresent()) {
-      return Verdict.invalid(
+      return Verdicts.invalid(
           NAME,
           Reason.of(
                   "%s Nobody wrote the value that %s needs, and it cannot have been the initial one"
@@ -127,7 +128,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 Reason.of(
                     describe(history, programs, one.operation()), " finds the state ", one.state()))
             .toList();
-    return Verdict.invalid(
+    return Verdicts.invalid(
         NAME,
         Reason.of(
                 "%s The longest beginning of such an order that may lead on has %,d of %,d"

@@ -6,6 +6,7 @@ import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
 import minos.history.Columns;
@@ -39,7 +40,7 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
       return keepsSessions && states.validity() != Validity.INVALID
           ? new SessionOrder(history, isRead)
               .violation()
-              .map(why -> Verdict.invalid(name(), why))
+              .map(why -> Verdicts.invalid(name(), why))
               .orElse(states)
           : states;
     } catch (IllegalArgumentException e) {

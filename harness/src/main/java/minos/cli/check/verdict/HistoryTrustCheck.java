@@ -1,11 +1,10 @@
 package minos.cli.check.verdict;
 
-import java.util.List;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.proof.Reason;
-import minos.check.proof.Reasons;
 import minos.history.read.event.MissingEventCounts;
 import minos.results.RunVerdicts;
 import minos.run.trust.SuccessRate;
@@ -65,7 +64,7 @@ public final class HistoryTrustCheck {
   }
 
   private static Verdict doubted(Verdict verdict, Reason why) {
-    Verdict doubt = new Verdict(Validity.UNKNOWN, RECORDING, Reasons.of(why), List.of());
+    Verdict doubt = Verdicts.unknown(RECORDING, why);
     Verdict whole = RunVerdicts.combine(verdict, doubt);
     return new Verdict(Validity.UNKNOWN, whole.checker(), whole.reasons(), whole.parts());
   }

@@ -11,6 +11,7 @@ import minos.check.Checker;
 import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.InitialValues;
@@ -103,8 +104,7 @@ public final class IsolationChecker implements Checker {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Broken broken ->
           new Invalid(name, transactions, broken.anomalies()).verdict();
-      case IsolationResult.Undecided undecided ->
-          new Verdict(Validity.UNKNOWN, name, Reasons.of(undecided.reason()), List.of());
+      case IsolationResult.Undecided undecided -> Verdicts.unknown(name, undecided.reason());
     };
   }
 
