@@ -13,8 +13,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -50,17 +53,19 @@ final class RegistersAsTransactions {
       case VALID -> Optional.of(Verdict.valid(name));
       case INVALID ->
           Optional.of(
-              Verdict.invalid(
-                  name,
-                  SequentialConsistency.NO_ORDER
-                      + " "
-                      + verdict
-                          .reasons()
-                          .getFirst()
-                          .replaceFirst("\\. This violates [^.]*", "")
-                          .replace("'s txn (", "'s operation (")));
+              Verdicts.invalid(
+                  name, Reason.of(SequentialConsistency.NO_ORDER, " ", ofOperations(verdict))));
       case UNKNOWN -> Optional.empty();
     };
+  }
+
+  /** The first reason, without the words that speak of transactions. */
+  private static Reason ofOperations(Verdict verdict) {
+    return Reasons.in(verdict.reasons())
+        .getFirst()
+        .mapTexts(text ->
+            text.replaceFirst("\\. This violates [^.]*", "")
+                .replaceFirst("'s txn$", "'s operation"));
   }
 
   private static IntStream operations(OperationsByProcess<?> programs) {
