@@ -42,6 +42,7 @@ final class MessageBodyConverter {
       case Boolean is -> is;
       case Long number -> number;
       case Integer number -> number.longValue();
+      case byte[] bytes -> bytes.length + " bytes";
       case Optional<?> maybe -> maybe.isPresent() ? of(maybe.get()) : List.of();
       case Map<?, ?> map -> {
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -25,4 +25,9 @@ class MessageBodyConverterTest {
     assertEquals(
         Map.of("type", "Chunk", "offset", 7L), MessageBodyConverter.of(new SnapshotChunk(7)));
   }
+
+  @Test
+  void gives_the_length_of_bytes_since_their_identity_differs_between_runs() {
+    assertEquals("3 bytes", MessageBodyConverter.of(new byte[3]));
+  }
 }

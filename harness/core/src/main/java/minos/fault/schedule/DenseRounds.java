@@ -158,10 +158,11 @@ record DenseRounds(
     // A single server has few bugs but those of its files.
     boolean lacksOthers =
         missing(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
+    boolean lacksOnlyCalls = !lacksOthers && !missing(view).isEmpty();
     boolean isDue =
         roles.nodeCount() == 1
             ? oneIn(4, "calls") == lacksOthers
-            : oneIn(hasBallast ? 2 : 8, "calls");
+            : lacksOnlyCalls || oneIn(hasBallast ? 2 : 8, "calls");
     return round.canStrikeCalls() && (isDue || !hasOthers)
         ? Optional.of(new Drawn(round.strikesAtCalls(), after(steps, false, absence)))
         : Optional.empty();

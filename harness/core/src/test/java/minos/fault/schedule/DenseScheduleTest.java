@@ -170,6 +170,18 @@ class DenseScheduleTest {
   }
 
   @Test
+  void gives_a_fault_at_calls_its_turn_as_soon_as_the_others_have_had_theirs() {
+    for (long seed = 1; seed <= 20; seed++) {
+      List<FaultAction.Inject> injected =
+          injections(actions("pause,crash-at-call", 3, 250 * MILLISECOND, seed));
+
+      assertTrue(
+          injected.stream().limit(2).anyMatch(it -> it.fault().family() == Fault.Family.CRASH),
+          injected::toString);
+    }
+  }
+
+  @Test
   void refuses_a_fault_that_names_its_nodes() {
     assertEquals(
         Optional.of("it chooses the nodes itself; name kill instead of kill-leader"),
