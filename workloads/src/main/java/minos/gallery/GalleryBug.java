@@ -35,11 +35,14 @@ record GalleryBug(
    */
   record Symptoms(List<String> shows, List<String> needs) {
     boolean match(ObservedViolation found) {
+      // All aggregate checks call their violation a miscount; only its reasons tell which one it
+      // is.
+      boolean isNameless = Set.of("miscount").containsAll(found.anomalies());
       return hasNeededFault(found.faults())
-          && (found.anomalies().isEmpty()
-              ? found.reasons().stream()
-                  .anyMatch(reason -> shows.stream().anyMatch(reason::contains))
-              : shows.containsAll(found.anomalies()));
+          && ((!found.anomalies().isEmpty() && shows.containsAll(found.anomalies()))
+              || (isNameless
+                  && found.reasons().stream()
+                      .anyMatch(reason -> shows.stream().anyMatch(reason::contains))));
     }
 
     private boolean hasNeededFault(Set<String> injected) {

@@ -50,6 +50,12 @@ class GalleryBugTest {
                 "register", Set.of(), List.of("too few succeeded"), Set.of("partition"))));
   }
 
+  @Test
+  void that_an_aggregate_check_finds_is_recognized_by_the_reason() {
+    assertTrue(BUG.explains(found("register", Set.of("miscount"), "partition")));
+    assertFalse(BUG.explains(found("register", Set.of("miscount", "lost write"), "partition")));
+  }
+
   private static GalleryBug bug(Map<String, String> options, String needs) {
     return new GalleryBug(
         "1.0",
