@@ -174,6 +174,10 @@ class FaultTableTest {
 
   private Offer offer(String cell, SystemUnderTest system, World world) {
     Map<Capability, String> lacks = new HashMap<>(system.lacks(world));
+    // A wipe needs members. Without an engine, that reason is hidden behind the one of this
+    // machine.
+    lacks.computeIfPresent(
+        Capability.WIPE, (wipe, why) -> lacks.getOrDefault(Capability.MEMBERSHIP, why));
     lacks.values().removeIf(why -> ofThisMachine.stream().anyMatch(why::contains));
     return new Offer(cell, FaultSupport.of(system, 5, lacks));
   }
