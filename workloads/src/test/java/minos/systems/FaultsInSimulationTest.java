@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.cluster.World;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
+import minos.run.trust.RunTrustCheck;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -124,7 +126,7 @@ class FaultsInSimulationTest {
         FaultyRun.of(
             World.SIM,
             new VirtualTime(),
-            "packets-delay-one,members-transfer-follower,members-demote-minority,partition",
+            "members-demote-minority,partition",
             Duration.ofSeconds(20),
             List.of(),
             3,
@@ -141,6 +143,25 @@ class FaultsInSimulationTest {
                     .filter(fault -> fault.fault().family() == Family.PARTITION)
                     .anyMatch(partition -> isWithin(partition, change))),
         faults.toString());
+  }
+
+  @Test
+  void is_not_trusted_if_no_known_sequence_has_a_fault_that_was_named() throws Exception {
+    FaultyRun run =
+        FaultyRun.of(
+            World.SIM,
+            new VirtualTime(),
+            "partition,kill,disk-full",
+            Duration.ofSeconds(10),
+            List.of(),
+            3,
+            new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.empty()));
+
+    Verdict trust = RunTrustCheck.of(run.result());
+    assertEquals(Validity.UNKNOWN, trust.validity());
+    assertTrue(
+        trust.reasons().toString().contains("disk-full was requested, but no known sequence"),
+        trust::toString);
   }
 
   private static boolean isWithin(FaultRecord inner, FaultRecord outer) {

@@ -77,9 +77,9 @@ public final class RunOptions {
           duration("recovery", "30s")
               .optionalIn(test -> test.faults().recovery())
               .help(
-                  "Fail (exit code 1) unless clients are served again within this time after all"
-                      + " faults were healed (default: exit code 2 after 30s, or longer if"
-                      + " elections are slow)."));
+                  "Fail (exit code 1) unless clients are served again within this time after the"
+                      + " load has ended and all faults were healed (default: exit code 2 after"
+                      + " 30s, or longer if elections are slow)."));
 
   public static final RunOption<Path> FAULT_SCRIPT =
       add(

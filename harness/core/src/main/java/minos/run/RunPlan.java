@@ -103,6 +103,7 @@ public record RunPlan(
    * @param seed for the targets of faults
    * @param canAimAtLeader whether the system tells who leads
    * @param needsEachKind whether the user chose the kinds, so that each must have its turn
+   * @param unscheduled those that the user named, but for which the schedule has no place
    */
   public record Faults(
       List<NamedFaults> kinds,
@@ -110,7 +111,8 @@ public record RunPlan(
       Optional<FaultScript> script,
       Seed seed,
       boolean canAimAtLeader,
-      boolean needsEachKind) {}
+      boolean needsEachKind,
+      List<String> unscheduled) {}
 
   /**
    * The plan of a test, with the default time limits.
@@ -192,7 +194,8 @@ public record RunPlan(
         script,
         seed.child("nemesis"),
         tellsWhoLeads,
-        !test.faults().kinds().equals(List.of(NamedFaults.AVAILABLE)));
+        !test.faults().kinds().equals(List.of(NamedFaults.AVAILABLE)),
+        script.isPresent() ? List.of() : NamedFaults.leftOut(test.faults().kinds(), kinds));
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

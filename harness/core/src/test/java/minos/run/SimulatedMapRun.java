@@ -79,7 +79,8 @@ public final class SimulatedMapRun {
             faultScript,
             root.child("nemesis"),
             true,
-            true),
+            true,
+            List.of()),
         length,
         limits,
         RunPlan.Deep.NONE);

@@ -109,7 +109,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
         new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
         new RunPlan.Clients(CONCURRENCY, 1, 1, false, Optional.empty()),
         new RunPlan.Faults(
-            List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true, true),
+            List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true, true, List.of()),
         Duration.ofDays(1),
         RunTimeouts.DEFAULT,
         RunPlan.Deep.NONE);

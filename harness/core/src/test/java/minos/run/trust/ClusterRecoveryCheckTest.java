@@ -86,7 +86,13 @@ class ClusterRecoveryCheckTest {
         new RunResult(
             new RunResult.Operations(Map.of(), Map.of(), Map.of(), Coverage.NONE),
             new RunPlan.Faults(
-                List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(0), false, true),
+                List.of(),
+                FaultSchedule.NONE,
+                Optional.empty(),
+                new Seed(0),
+                false,
+                true,
+                List.of()),
             List.of(),
             new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),
