@@ -90,10 +90,14 @@ public final class Decoder {
   }
 
   public Optional<String> optionalText() throws MalformedBytesException {
-    return flag() ? Optional.of(text()) : Optional.empty();
+    return optional(Decoder::text);
   }
 
-  /** Reads one element of a list. */
+  public <T> Optional<T> optional(ElementReader<T> value) throws MalformedBytesException {
+    return flag() ? Optional.of(value.read(this)) : Optional.empty();
+  }
+
+  /** Reads one value, such as an element of a list. */
   public interface ElementReader<T> {
     T read(Decoder from) throws MalformedBytesException;
   }

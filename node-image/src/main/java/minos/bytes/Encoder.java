@@ -56,8 +56,13 @@ public final class Encoder {
   }
 
   public Encoder optionalText(Optional<String> value) {
+    return optional(value, this::text);
+  }
+
+  /** Writes a flag, and then the value if there is one. */
+  public <T> Encoder optional(Optional<T> value, Consumer<T> writer) {
     flag(value.isPresent());
-    value.ifPresent(this::text);
+    value.ifPresent(writer);
     return this;
   }
 

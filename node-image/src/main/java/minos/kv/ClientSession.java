@@ -66,7 +66,7 @@ final class ClientSession {
 
   void encode(Encoder to) {
     to.varint(usedNanos).varint(acknowledged).varint(replies.size());
-    replies.forEach((sequence, reply) -> ReplyCodec.encode(reply, to.varint(sequence)));
+    replies.forEach((sequence, reply) -> StoreCodecs.REPLY.encode(reply, to.varint(sequence)));
   }
 
   static ClientSession decode(Decoder from, int repliesMax) throws MalformedBytesException {
@@ -75,7 +75,7 @@ final class ClientSession {
     session.acknowledged = from.varint();
     int count = from.count();
     for (int i = 0; i < count; i++) {
-      session.replies.put(from.varint(), ReplyCodec.decode(from));
+      session.replies.put(from.varint(), StoreCodecs.REPLY.decode(from));
     }
     return session;
   }

@@ -1,8 +1,8 @@
 package minos.kv;
 
-import minos.bytes.Decoder;
-import minos.bytes.Encoder;
+import minos.bytes.Codec;
 import minos.bytes.MalformedBytesException;
+import minos.bytes.RecordLayout;
 import minos.raft.Payload;
 
 /**
@@ -13,10 +13,11 @@ import minos.raft.Payload;
  */
 public record TimestampedCommand(long timeNanos, Command command) {
 
+  private static final Codec<TimestampedCommand> CODEC =
+      RecordLayout.of(TimestampedCommand.class, "timeNanos command", StoreCodecs.COMMAND);
+
   public Payload encode() {
-    Encoder to = new Encoder().varint(timeNanos);
-    CommandCodec.encode(command, to);
-    return new Payload(to.toBytes());
+    return new Payload(CODEC.toBytes(this));
   }
 
   /**
@@ -25,9 +26,6 @@ public record TimestampedCommand(long timeNanos, Command command) {
    * @throws MalformedBytesException if bytes are invalid or left over
    */
   public static TimestampedCommand decode(Payload payload) throws MalformedBytesException {
-    Decoder from = new Decoder(payload.bytes());
-    TimestampedCommand stamped = new TimestampedCommand(from.varint(), CommandCodec.decode(from));
-    from.requireEnd();
-    return stamped;
+    return CODEC.fromBytes(payload.bytes());
   }
 }

@@ -118,18 +118,18 @@ class CodecTest {
   @MethodSource("replies")
   void bring_a_reply_back(Reply reply) throws MalformedBytesException {
     Encoder bytes = new Encoder();
-    ReplyCodec.encode(reply, bytes);
+    StoreCodecs.REPLY.encode(reply, bytes);
 
-    assertEquals(reply, ReplyCodec.decode(new Decoder(bytes.toBytes())));
+    assertEquals(reply, StoreCodecs.REPLY.decode(new Decoder(bytes.toBytes())));
   }
 
   @ParameterizedTest
   @MethodSource("queries")
   void bring_a_query_back(StateQuery query) throws MalformedBytesException {
     Encoder bytes = new Encoder();
-    QueryCodec.encode(query, bytes);
+    StoreCodecs.QUERY.encode(query, bytes);
 
-    assertEquals(query, QueryCodec.decode(new Decoder(bytes.toBytes())));
+    assertEquals(query, StoreCodecs.QUERY.decode(new Decoder(bytes.toBytes())));
   }
 
   @Test
@@ -219,13 +219,13 @@ class CodecTest {
       // The documented answer.
     }
     try {
-      QueryCodec.decode(new Decoder(payload.bytes()));
+      StoreCodecs.QUERY.decode(new Decoder(payload.bytes()));
       understood = true;
     } catch (MalformedBytesException expected) {
       // The documented answer.
     }
     try {
-      ReplyCodec.decode(new Decoder(payload.bytes()));
+      StoreCodecs.REPLY.decode(new Decoder(payload.bytes()));
       understood = true;
     } catch (MalformedBytesException expected) {
       // The documented answer.
@@ -239,14 +239,14 @@ class CodecTest {
 
   private static Payload encode(Command command) {
     Encoder to = new Encoder();
-    CommandCodec.encode(command, to);
+    StoreCodecs.COMMAND.encode(command, to);
     return new Payload(to.toBytes());
   }
 
   /** Decodes exactly one command. */
   private static Command decode(Payload payload) throws MalformedBytesException {
     Decoder from = new Decoder(payload.bytes());
-    Command command = CommandCodec.decode(from);
+    Command command = StoreCodecs.COMMAND.decode(from);
     from.requireEnd();
     return command;
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,8 @@ import minos.raft.Message;
 import minos.raft.NodeId;
 import minos.raft.Payload;
 import minos.raft.Role;
+import minos.raft.SnapshotChunk;
+import minos.raft.SnapshotMetadata;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -129,7 +132,15 @@ class FrameCodecTest {
         new Message.AppendRequest(7, LAST, List.of(NO_OP, COMMAND, MEMBERSHIP), 5, 6),
         new Message.AppendRequest(7, EntryId.NONE, List.of(), 0, 0),
         new Message.AppendReply(7, true, 128, 127),
-        new Message.AppendReply(7, false, 0, 1));
+        new Message.AppendReply(7, false, 0, 1),
+        new Message.ReadIndexRequest(7, 1),
+        new Message.ReadIndexReply(7, 1, true, 2),
+        new Message.InstallReply(7, LAST, 1, 2),
+        new Message.InstallRequest(
+            7,
+            new SnapshotMetadata(LAST, Membership.of(List.of(new NodeId("n1")))),
+            new SnapshotChunk(1, COMMAND.payload(), true, -5),
+            2));
   }
 
   @ParameterizedTest
@@ -160,6 +171,26 @@ class FrameCodecTest {
     assertThrows(
         MalformedBytesException.class,
         () -> FrameCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)));
+  }
+
+  @Test
+  void keeps_the_bytes_that_other_versions_expect() {
+    Message append = new Message.AppendRequest(7, new EntryId(3, 4), List.of(COMMAND), 5, 6);
+    Frame.Caller caller = new Frame.Caller(new NodeId("a"), 9, "h");
+
+    assertEquals("04050703040506010107020300ff7f", hex(new Frame.Peer(append)));
+    assertEquals(
+        "01076d696e6f732f310162010161090168" + "0174",
+        hex(new Frame.Hello(Optional.of(caller), Optional.of(new NodeId("b")), "t")));
+    assertEquals(
+        "0a0201016b", hex(new Frame.Ask(new ClientRequest.Read(2, new StateQuery.Get("k"), true))));
+    assertEquals(
+        "08030161",
+        hex(new Frame.Answer(new ClientResponse.Rejected(3, Optional.of(caller.id())))));
+  }
+
+  private static String hex(Frame frame) {
+    return HexFormat.of().formatHex(FrameCodec.encode(frame));
   }
 
   @Test

@@ -9,7 +9,7 @@ import minos.bytes.Decoder;
 import minos.bytes.MalformedBytesException;
 import minos.disk.Disk;
 import minos.raft.SnapshotMetadata;
-import minos.wire.SnapshotMetadataCodec;
+import minos.wire.MessageCodec;
 
 /** Reads a complete snapshot from disk. */
 public final class SnapshotFile implements AutoCloseable {
@@ -61,7 +61,7 @@ public final class SnapshotFile implements AutoCloseable {
       throw new UnsupportedFormatException(name, version, SUPPORTED);
     }
     try {
-      return SnapshotMetadataCodec.decode(new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
+      return MessageCodec.MARK.decode(new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
     } catch (MalformedBytesException e) {
       throw corrupted("its header " + e.getMessage(), Optional.empty());
     }

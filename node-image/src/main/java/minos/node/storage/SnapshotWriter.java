@@ -3,10 +3,9 @@ package minos.node.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import minos.bytes.Encoder;
 import minos.disk.Disk;
 import minos.raft.SnapshotMetadata;
-import minos.wire.SnapshotMetadataCodec;
+import minos.wire.MessageCodec;
 
 /**
  * Writes a snapshot file: a header with the metadata and its CRC32C, the state, and a trailer with
@@ -34,9 +33,7 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   void header(SnapshotMetadata mark) throws IOException {
-    Encoder encoded = new Encoder();
-    SnapshotMetadataCodec.encode(mark, encoded);
-    byte[] bytes = encoded.toBytes();
+    byte[] bytes = MessageCodec.MARK.toBytes(mark);
     ByteBuffer head =
         ByteBuffer.allocate(HEAD_BYTES + bytes.length + HEAD_CHECK_BYTES)
             .putLong(MAGIC)

@@ -1,0 +1,33 @@
+package minos.bytes;
+
+import java.util.function.BiConsumer;
+
+/**
+ * How the values of one type are written and read.
+ *
+ * @param type by which {@link RecordLayout} finds the codec of a component
+ */
+public record Codec<T>(
+    Class<?> type, BiConsumer<Encoder, T> writer, Decoder.ElementReader<T> reader) {
+  public void encode(T value, Encoder to) {
+    writer.accept(to, value);
+  }
+
+  public T decode(Decoder from) throws MalformedBytesException {
+    return reader.read(from);
+  }
+
+  public byte[] toBytes(T value) {
+    Encoder to = new Encoder();
+    encode(value, to);
+    return to.toBytes();
+  }
+
+  /** Decodes exactly one value; all bytes must belong to it. */
+  public T fromBytes(byte[] bytes) throws MalformedBytesException {
+    Decoder from = new Decoder(bytes);
+    T value = decode(from);
+    from.requireEnd();
+    return value;
+  }
+}
