@@ -7,14 +7,7 @@ import java.util.List;
  * Handles AppendEntries on a follower (figure 2, receiver implementation). A follower acknowledges
  * only entries that are on its disk.
  */
-final class AppendEntriesHandler {
-  private final ServerState server;
-  private final RaftRules rules;
-
-  AppendEntriesHandler(ServerState server) {
-    this.server = server;
-    this.rules = server.rules();
-  }
+record AppendEntriesHandler(ServerState server, RaftRules rules) {
 
   /**
    * Rejects a request of a stale leader. The reply carries the current term and confirms no read

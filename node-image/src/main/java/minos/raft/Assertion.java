@@ -30,4 +30,14 @@ public final class Assertion {
   static void atMost(long value, long limit, String message) {
     that(value <= limit, message, value, limit);
   }
+
+  /** Like {@link #atMost}, if the value is less than the limit. */
+  static void atLeast(long value, long limit, String message) {
+    that(value >= limit, message, value, limit);
+  }
+
+  /** Like {@link #atMost}, unless the value is greater than the limit. */
+  static void above(long value, long limit, String message) {
+    that(value > limit, message, value, limit);
+  }
 }

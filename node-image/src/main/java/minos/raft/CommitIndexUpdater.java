@@ -1,14 +1,7 @@
 package minos.raft;
 
 /** Advances the commit index, on leaders and on followers (§5.3, §5.4.2). */
-final class CommitIndexUpdater {
-  private final ServerState server;
-  private final RaftRules rules;
-
-  CommitIndexUpdater(ServerState server) {
-    this.server = server;
-    this.rules = server.rules();
-  }
+record CommitIndexUpdater(ServerState server, RaftRules rules) {
 
   /**
    * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and

@@ -88,8 +88,7 @@ final class FollowerProgress {
    */
   void sentUpTo(long lastIndex, long bytes) {
     Assertion.that(!probing, "a probe must not contain entries");
-    Assertion.that(
-        lastIndex >= next, "a batch must begin after the entries already sent", lastIndex, next);
+    Assertion.atLeast(lastIndex, next, "a batch must begin after the entries already sent");
     inFlight.addLast(new Batch(lastIndex, bytes));
     bytesInFlight += bytes;
     next = lastIndex + 1;
@@ -119,7 +118,7 @@ final class FollowerProgress {
     while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= match) {
       bytesInFlight -= inFlight.removeFirst().bytes();
     }
-    Assertion.that(next > match, "nextIndex must be greater than matchIndex", next, match);
+    Assertion.above(next, match, "nextIndex must be greater than matchIndex");
   }
 
   /**
@@ -163,7 +162,7 @@ final class FollowerProgress {
   }
 
   private void probeFrom(long index) {
-    Assertion.that(index > match, "a probe must begin after matchIndex", index, match);
+    Assertion.above(index, match, "a probe must begin after matchIndex");
     next = Math.min(next, index);
     probing = true;
     inFlight.clear();

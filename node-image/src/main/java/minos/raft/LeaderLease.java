@@ -19,26 +19,18 @@ final class LeaderLease {
   private record Sent(long round, long atNanos) {}
 
   private final ClientRules rules;
-  private final long lengthNanos;
+  private final long lengthNanos; // on the leader's own clock
   private final Deque<Sent> unconfirmed = new ArrayDeque<>();
   private long confirmedNanos;
   private boolean isConfirmed;
   private boolean isEnded;
 
-  /**
-   * @param lengthNanos on the leader's own clock; 0 for no lease
-   */
-  private LeaderLease(ClientRules rules, long lengthNanos) {
-    this.rules = rules;
-    this.lengthNanos = lengthNanos;
-  }
-
   /** Creates the lease for these settings; its length is 0 if they set no limit on clock drift. */
-  static LeaderLease by(RaftRules rules, RaftConfig config) {
+  LeaderLease(RaftRules rules, RaftConfig config) {
     long timeoutMin = config.timeouts().electionMin().toNanos();
     OptionalDouble drift = config.leaseDrift();
-    return new LeaderLease(
-        rules, drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0);
+    this.rules = rules;
+    this.lengthNanos = drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0;
   }
 
   boolean isWanted() {

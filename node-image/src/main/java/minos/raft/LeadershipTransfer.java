@@ -15,14 +15,16 @@ final class LeadershipTransfer {
    * A requested transfer.
    *
    * @param term of the leader that was asked
-   * @param told whether TimeoutNow was sent
    */
-  private record Transfer(long request, NodeId target, long term, long deadline, boolean told) {}
+  private record Transfer(long request, NodeId target, long term, long deadline) {}
 
   private final ServerState server;
 
   /** The current transfer. A leader takes no requests meanwhile. */
   private Optional<Transfer> current = Optional.empty();
+
+  /** Whether TimeoutNow was sent for it. */
+  private boolean told;
 
   /** A transfer after which this server no longer leads, and whose new leader is not known yet. */
   private Optional<Transfer> unanswered = Optional.empty();
@@ -57,14 +59,9 @@ final class LeadershipTransfer {
               .map(id -> id + " is not a voter")
               .orElse("there is no other voter that could take over"));
     } else {
-      current =
-          Optional.of(
-              new Transfer(
-                  request,
-                  target.get(),
-                  leadership.term(),
-                  server.nowNanos() + server.config().timeouts().electionMin().toNanos(),
-                  false));
+      long deadline = server.nowNanos() + server.minElectionTimeoutNanos();
+      current = Optional.of(new Transfer(request, target.get(), leadership.term(), deadline));
+      told = false;
     }
   }
 
@@ -85,16 +82,9 @@ final class LeadershipTransfer {
     } else if (server.nowNanos() >= transfer.deadline()) {
       current = Optional.empty();
       decline(transfer.request(), transfer.target() + " did not take over in time");
-    } else if (!transfer.told() && target.get().match() == server.log().lastIndex()) {
+    } else if (!told && target.get().match() == server.log().lastIndex()) {
       sendTimeoutNow(leadership, transfer.target());
-      current =
-          Optional.of(
-              new Transfer(
-                  transfer.request(),
-                  transfer.target(),
-                  transfer.term(),
-                  transfer.deadline(),
-                  true));
+      told = true;
     }
   }
 
@@ -148,15 +138,13 @@ final class LeadershipTransfer {
 
   /** Called when this server no longer leads in the given term. */
   void onStepDown(long term) {
-    current
-        .filter(transfer -> transfer.term() == term)
-        .ifPresent(transfer -> {
-          if (transfer.told()) {
-            unanswered = current;
-          } else {
-            decline(transfer.request(), "the leader lost its leadership before the transfer");
-          }
-        });
+    if (current.isPresent() && current.get().term() == term) {
+      if (told) {
+        unanswered = current;
+      } else {
+        decline(current.get().request(), "the leader lost its leadership before the transfer");
+      }
+    }
     if (current.isPresent() && server.rules().transferEndsOnStepDown()) {
       current = Optional.empty();
     }
@@ -164,16 +152,17 @@ final class LeadershipTransfer {
 
   /** Answers the operator once a leader is known, or after a timeout without one. */
   void answer() {
-    unanswered.ifPresent(transfer -> {
-      boolean late = server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos();
-      if (server.leader().isPresent()) {
-        unanswered = Optional.empty();
-        answer(transfer, server.leader().get());
-      } else if (late) {
-        unanswered = Optional.empty();
-        server.emit(new Effect.Abandon(transfer.request(), Optional.empty()));
-      }
-    });
+    if (unanswered.isEmpty()) {
+      return;
+    }
+    Transfer transfer = unanswered.get();
+    if (server.leader().isPresent()) {
+      unanswered = Optional.empty();
+      answer(transfer, server.leader().get());
+    } else if (server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos()) {
+      unanswered = Optional.empty();
+      server.emit(new Effect.Abandon(transfer.request(), Optional.empty()));
+    }
   }
 
   private void answer(Transfer transfer, NodeId leader) {

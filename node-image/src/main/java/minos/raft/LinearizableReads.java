@@ -6,16 +6,7 @@ package minos.raft;
  * machine has reached that index. Rounds are numbered, so a late answer to an older heartbeat
  * confirms no newer read. With {@link LeaderLease}s no round is needed.
  */
-final class LinearizableReads {
-  private final ServerState server;
-  private final RaftRules rules;
-  private final LogReplication replication;
-
-  LinearizableReads(ServerState server, LogReplication replication) {
-    this.server = server;
-    this.rules = server.rules();
-    this.replication = replication;
-  }
+record LinearizableReads(ServerState server, RaftRules rules, LogReplication replication) {
 
   /**
    * Handles the request of another server for a read index, with which it answers its own clients.

@@ -66,10 +66,8 @@ final class Log {
   }
 
   Entry at(long index) {
-    Assertion.that(
-        index > base.index(), "the log no longer contains this index", index, base.index());
-    Assertion.that(
-        index <= lastIndex(), "the log does not contain this index yet", index, lastIndex());
+    Assertion.above(index, base.index(), "the log no longer contains this index");
+    Assertion.atMost(index, lastIndex(), "the log does not contain this index yet");
     return entries.get(slot(index));
   }
 
@@ -88,8 +86,7 @@ final class Log {
         "a new entry must follow the last one",
         entry.index(),
         lastIndex());
-    Assertion.that(
-        entry.term() >= last().term(), "terms must not decrease", entry.term(), last().term());
+    Assertion.atLeast(entry.term(), last().term(), "terms must not decrease");
     entries.add(entry);
   }
 
@@ -100,8 +97,7 @@ final class Log {
         "only existing log entries can be truncated",
         index,
         base.index() + 1);
-    Assertion.that(
-        index <= lastIndex(), "only existing log entries can be truncated", index, lastIndex());
+    Assertion.atMost(index, lastIndex(), "only existing log entries can be truncated");
     entries.subList(slot(index), entries.size()).clear();
   }
 
@@ -118,11 +114,7 @@ final class Log {
    * @param keepsRest whether entries after the snapshot's last one stay
    */
   void replaceBy(EntryId snapshot, boolean keepsRest) {
-    Assertion.that(
-        snapshot.index() > base.index(),
-        "a snapshot must not replace a newer one",
-        snapshot.index(),
-        base.index());
+    Assertion.above(snapshot.index(), base.index(), "a snapshot must not replace a newer one");
     int gone = keepsRest ? Math.min(slot(snapshot.index()) + 1, entries.size()) : entries.size();
     entries.subList(0, gone).clear();
     base = snapshot;

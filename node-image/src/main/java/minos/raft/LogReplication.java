@@ -13,14 +13,13 @@ import java.util.function.Predicate;
 final class LogReplication {
   private final ServerState server;
   private final RaftRules rules;
-  private final long timeoutMinNanos;
+
   private long heartbeatDeadline;
   private long quorumDeadline;
 
   LogReplication(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
   }
 
   /**
@@ -199,7 +198,8 @@ final class LogReplication {
     }
     if (server.nowNanos() >= heartbeatDeadline) {
       for (FollowerProgress progress : leadership.progress()) {
-        if (server.nowNanos() - progress.lastHeardNanos() >= timeoutMinNanos && rules.retries()) {
+        if (server.nowNanos() - progress.lastHeardNanos() >= server.minElectionTimeoutNanos()
+            && rules.retries()) {
           progress.notAnswering(server.log().base().index());
         }
       }
@@ -229,21 +229,17 @@ final class LogReplication {
       return;
     }
     if (rules.stopsOnViolation()) {
-      Assertion.that(
-          reply.round() <= leadership.reads().round(),
-          "a reply must not name a future read round",
-          reply.round(),
-          leadership.reads().round());
+      Assertion.atMost(
+          reply.round(), leadership.reads().round(), "a reply must not name a future read round");
     }
     FollowerProgress progress = leadership.progressOf(follower).orElseThrow();
     progress.heard(
         server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
     if (rules.isAcknowledged(reply.matched())) {
-      Assertion.that(
-          reply.index() <= server.log().lastIndex(),
-          "a follower must not acknowledge entries that the leader lacks",
+      Assertion.atMost(
           reply.index(),
-          server.log().lastIndex());
+          server.log().lastIndex(),
+          "a follower must not acknowledge entries that the leader lacks");
       progress.acknowledged(
           reply.index(),
           rules.matchAfter(progress.match(), reply.index()),

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import minos.bytes.Codec;
 import minos.bytes.Decoder;
 import minos.bytes.Encoder;
 import minos.bytes.MalformedBytesException;
@@ -19,23 +19,22 @@ public final class MembershipCodec {
   private static final int OUTGOING = 2;
   private static final int LEARNER = 4;
 
+  /** For formats that contain a membership. */
+  public static final Codec<Membership> CODEC =
+      new Codec<>(Membership.class, MembershipCodec::write, MembershipCodec::read);
+
   private MembershipCodec() {}
 
   public static Payload encode(Membership membership) {
-    Encoder to = new Encoder();
-    encode(membership, to);
-    return new Payload(to.toBytes());
+    return new Payload(CODEC.toBytes(membership));
   }
 
-  public static void encode(Membership membership, Encoder to) {
+  private static void write(Encoder to, Membership membership) {
     to.varint(membership.members().size());
-    membership
-        .members()
-        .forEach((id, member) ->
-            to.text(id.name())
-                .octet(partsOf(id, membership))
-                .text(member.address())
-                .varint(member.incarnation()));
+    for (var member : membership.members().entrySet()) {
+      to.text(member.getKey().name()).octet(partsOf(member.getKey(), membership));
+      to.text(member.getValue().address()).varint(member.getValue().incarnation());
+    }
   }
 
   private static int partsOf(NodeId id, Membership membership) {
@@ -46,13 +45,10 @@ public final class MembershipCodec {
 
   /** Decodes bytes that contain exactly one membership. */
   public static Membership decode(Payload payload) throws MalformedBytesException {
-    Decoder from = new Decoder(payload.bytes());
-    Membership membership = decode(from);
-    from.requireEnd();
-    return membership;
+    return CODEC.fromBytes(payload.bytes());
   }
 
-  public static Membership decode(Decoder from) throws MalformedBytesException {
+  private static Membership read(Decoder from) throws MalformedBytesException {
     int count = from.count();
     SortedMap<NodeId, Member> members = new TreeMap<>();
     SortedMap<NodeId, Integer> parts = new TreeMap<>();
@@ -63,15 +59,11 @@ public final class MembershipCodec {
         throw from.malformed("server " + id + " appears twice");
       }
     }
-    SortedSet<NodeId> voters = those(parts, part -> (part & VOTER) != 0);
+    SortedSet<NodeId> voters = those(parts, VOTER);
     if (voters.isEmpty() && count > 0) {
       throw from.malformed("no voters");
     }
-    return new Membership(
-        voters,
-        those(parts, part -> (part & OUTGOING) != 0),
-        those(parts, part -> (part & LEARNER) != 0),
-        members);
+    return new Membership(voters, those(parts, OUTGOING), those(parts, LEARNER), members);
   }
 
   private static int parts(Decoder from) throws MalformedBytesException {
@@ -82,13 +74,9 @@ public final class MembershipCodec {
     return parts;
   }
 
-  private static SortedSet<NodeId> those(Map<NodeId, Integer> parts, Predicate<Integer> which) {
-    SortedSet<NodeId> those = new TreeSet<>();
-    parts.forEach((id, part) -> {
-      if (which.test(part)) {
-        those.add(id);
-      }
-    });
+  private static SortedSet<NodeId> those(Map<NodeId, Integer> parts, int part) {
+    SortedSet<NodeId> those = new TreeSet<>(parts.keySet());
+    those.removeIf(id -> (parts.getOrDefault(id, 0) & part) == 0);
     return those;
   }
 }

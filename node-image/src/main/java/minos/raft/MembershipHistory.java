@@ -27,11 +27,7 @@ final class MembershipHistory {
   /** Records an appended entry if it contains a membership. */
   void append(Entry entry) {
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-      Assertion.that(
-          entry.index() > lastIndex(),
-          "memberships must be recorded in log order",
-          entry.index(),
-          lastIndex());
+      Assertion.above(entry.index(), lastIndex(), "memberships must be recorded in log order");
       standing.add(new Standing(entry.index(), decode(entry)));
     }
   }

@@ -9,14 +9,7 @@ import java.util.Optional;
  * alive (§4.2.3), replies count only from members, and of the other requests only a leader's can
  * bring a newer term.
  */
-final class NonMemberFilter {
-  private final ServerState server;
-  private final RaftRules rules;
-
-  NonMemberFilter(ServerState server) {
-    this.server = server;
-    this.rules = server.rules();
-  }
+record NonMemberFilter(ServerState server, RaftRules rules) {
 
   /**
    * Whether to accept a reply: its sender must be a member or follower, and its incarnation must be

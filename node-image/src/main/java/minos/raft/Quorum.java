@@ -93,7 +93,7 @@ final class Quorum {
       count += times;
     }
     int quorum = quorum(set);
-    Assertion.that(quorum <= count, "a quorum must not be larger than the cluster", quorum, count);
+    Assertion.atMost(quorum, count, "a quorum must not be larger than the cluster");
     Arrays.sort(values, 0, count);
     return values[count - quorum];
   }

@@ -38,16 +38,16 @@ public final class RaftCore {
     server = new ServerState(config, durable, rules, nowNanos);
     election = new LeaderElection(server);
     replication = new LogReplication(server);
-    appendEntries = new AppendEntriesHandler(server);
-    commitIndex = new CommitIndexUpdater(server);
-    reads = new LinearizableReads(server, replication);
+    appendEntries = new AppendEntriesHandler(server, rules);
+    commitIndex = new CommitIndexUpdater(server, rules);
+    reads = new LinearizableReads(server, rules, replication);
     compaction = new LogCompaction(server);
     snapshots = new SnapshotTransfer(server, compaction);
     awaitingLeader = new RequestsAwaitingLeader(server);
     transfers = new LeadershipTransfer(server);
     fullDisk = new FullDiskHandling(server, transfers);
-    nonMembers = new NonMemberFilter(server);
-    reconfiguration = new Reconfiguration(server, replication, transfers);
+    nonMembers = new NonMemberFilter(server, rules);
+    reconfiguration = new Reconfiguration(server, rules, replication, transfers);
     requests =
         new RequestDispatcher(
             server, replication, reads, reconfiguration, transfers, awaitingLeader);
@@ -186,7 +186,11 @@ public final class RaftCore {
           server
               .leaderState()
               .ifPresent(leadership -> replication.onReply(leadership, from, reply));
-      case Message.InstallRequest request -> onInstallRequest(from, request);
+      case Message.InstallRequest request -> {
+        if (follows(from, request)) {
+          snapshots.onRequest(from, request);
+        }
+      }
       case Message.InstallReply reply ->
           server.leaderState().ifPresent(leadership -> snapshots.onReply(leadership, from, reply));
       case Message.ReadIndexRequest request -> reads.onRequest(from, request);
@@ -202,13 +206,8 @@ public final class RaftCore {
   }
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
-    if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
-      appendEntries.refuse(from);
-      return;
-    }
-    election.onLeader(from);
-    if (!fullDisk.accepts(request)) {
-      return; // the leader sends it again
+    if (!follows(from, request) || !fullDisk.accepts(request)) {
+      return; // a leader of this term sends it again
     }
     long agreed = appendEntries.onRequest(from, request);
     if (agreed >= 0) {
@@ -218,13 +217,14 @@ public final class RaftCore {
     }
   }
 
-  private void onInstallRequest(NodeId from, Message.InstallRequest request) {
+  /** Follows the sender of a request, and returns true; or refuses it, because its term is over. */
+  private boolean follows(NodeId from, Message request) {
     if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
       appendEntries.refuse(from);
-      return;
+      return false;
     }
     election.onLeader(from);
-    snapshots.onRequest(from, request);
+    return true;
   }
 
   /** The time at which the next {@link Event.Tick} is needed; earlier ticks do no harm. */

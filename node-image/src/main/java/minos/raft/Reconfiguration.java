@@ -17,21 +17,10 @@ import java.util.function.LongFunction;
  * entry, and of new servers before they vote. So no server with a log accepts one that returns with
  * an empty disk.
  */
-final class Reconfiguration {
+record Reconfiguration(
+    ServerState server, RaftRules rules, LogReplication replication, LeadershipTransfer transfers) {
   /** A new server that is silent for this many election timeouts is considered down. */
   private static final int SILENCE_MAX = 10;
-
-  private final ServerState server;
-  private final RaftRules rules;
-  private final LogReplication replication;
-  private final LeadershipTransfer transfers;
-
-  Reconfiguration(ServerState server, LogReplication replication, LeadershipTransfer transfers) {
-    this.server = server;
-    this.rules = server.rules();
-    this.replication = replication;
-    this.transfers = transfers;
-  }
 
   /**
    * Handles an operator's request for a change; the answer comes when the change is complete or has
@@ -45,7 +34,7 @@ final class Reconfiguration {
       server.emit(
           new Effect.Reject(request, Optional.empty())); // possible soon: the client retries
     } else if (isRequestFor(leadership, wanted)) {
-      leadership.change().orElseThrow().join(request);
+      leadership.change().orElseThrow().requests().add(request);
     } else if (rules.mayBeginChange(isInProgress(leadership))) {
       leadership
           .change()
@@ -162,15 +151,15 @@ final class Reconfiguration {
           follower(leadership, id).match(), server.log().lastIndex(), server.nowNanos());
       all &=
           rules.isCaughtUp(
-              catchUp.rounds(),
-              catchUp.lastRoundNanos(),
-              server.config().timeouts().electionMin().toNanos());
+              catchUp.rounds(), catchUp.lastRoundNanos(), server.minElectionTimeoutNanos());
     }
     return all;
   }
 
+  /** The progress of a new server; recording starts with the first call. */
   private LearnerCatchUp catchUp(PendingMembershipChange change, NodeId id) {
-    return change.catchUp(id, server.log().lastIndex(), server.nowNanos());
+    LearnerCatchUp fresh = new LearnerCatchUp(server.log().lastIndex(), server.nowNanos());
+    return change.catchingUp().computeIfAbsent(id, unknown -> fresh);
   }
 
   private static FollowerProgress follower(LeaderState leadership, NodeId id) {

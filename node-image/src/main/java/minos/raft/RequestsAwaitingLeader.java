@@ -132,17 +132,14 @@ final class RequestsAwaitingLeader {
   }
 
   private void resume(Held request, LogReplication replication) {
-    server
-        .leaderState()
-        .ifPresentOrElse(
-            leadership ->
-                request
-                    .command()
-                    .ifPresentOrElse(
-                        command -> replication.propose(leadership, request.request(), command),
-                        () ->
-                            leadership.reads().add(new PendingReads.Reader.Own(request.request()))),
-            () -> take(request));
+    Optional<LeaderState> leadership = server.leaderState();
+    if (leadership.isEmpty()) {
+      take(request);
+    } else if (request.command().isPresent()) {
+      replication.propose(leadership.get(), request.request(), request.command().get());
+    } else {
+      leadership.get().reads().add(new PendingReads.Reader.Own(request.request()));
+    }
   }
 
   private void ask() {

@@ -116,7 +116,7 @@ final class ServerState {
     role = Role.LEADER;
     leader = Optional.of(self());
     leaderState =
-        Optional.of(new LeaderState(term(), log.lastIndex() + 1, LeaderLease.by(rules, config)));
+        Optional.of(new LeaderState(term(), log.lastIndex() + 1, new LeaderLease(rules, config)));
     followAllMembers(log.lastIndex() + 1);
     emit(new Effect.Transition(role, term(), leader));
   }
@@ -188,8 +188,7 @@ final class ServerState {
     long from = entries.getFirst().index();
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
     if (rules.stopsOnViolation()) {
-      Assertion.that(
-          from > commitIndex, "a committed entry must not be removed", from, commitIndex);
+      Assertion.above(from, commitIndex, "a committed entry must not be removed");
     }
     writeAppended();
     OptionalLong truncateFrom =
@@ -205,11 +204,7 @@ final class ServerState {
   /** Records that a snapshot up to {@code mark} is durable. */
   void snapshotted(SnapshotMetadata mark) {
     Assertion.atMost(mark.index(), lastApplied, "a snapshot must contain only applied entries");
-    Assertion.that(
-        mark.index() > snapshotIndex(),
-        "a snapshot must be newer than the last one",
-        mark.index(),
-        snapshotIndex());
+    Assertion.above(mark.index(), snapshotIndex(), "a snapshot must be newer than the last one");
     snapshot = Optional.of(mark);
   }
 
@@ -226,11 +221,7 @@ final class ServerState {
   /** Replaces log and state by a leader's snapshot. */
   void replaceBy(SnapshotMetadata mark, boolean keepsRest) {
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
-    Assertion.that(
-        mark.index() > commitIndex,
-        "a committed entry must not be removed",
-        mark.index(),
-        commitIndex);
+    Assertion.above(mark.index(), commitIndex, "a committed entry must not be removed");
     writeAppended();
     log.replaceBy(mark.last(), keepsRest);
     if (log.lastIndex() > mark.index()) {
@@ -335,7 +326,11 @@ final class ServerState {
 
   /** The longest election timeout; also how long a leader waits for its followers. */
   long maxElectionTimeoutNanos() {
-    return 2 * config.timeouts().electionMin().toNanos();
+    return 2 * minElectionTimeoutNanos();
+  }
+
+  long minElectionTimeoutNanos() {
+    return config.timeouts().electionMin().toNanos();
   }
 
   Log log() {

@@ -9,8 +9,7 @@ package minos.raft;
  */
 public record SnapshotMetadata(EntryId last, Membership membership) {
   public SnapshotMetadata {
-    Assertion.that(
-        last.index() >= 1, "a snapshot must contain at least one entry", last.index(), 1);
+    Assertion.atLeast(last.index(), 1, "a snapshot must contain at least one entry");
   }
 
   public long index() {

@@ -17,7 +17,6 @@ final class SnapshotTransfer {
    */
   private final long answeredNanos;
 
-  private final long timeoutMinNanos;
   private Optional<IncomingSnapshot> incoming = Optional.empty();
 
   SnapshotTransfer(ServerState server, LogCompaction compacting) {
@@ -25,7 +24,6 @@ final class SnapshotTransfer {
     this.rules = server.rules();
     this.compaction = compacting;
     this.answeredNanos = 2 * server.config().timeouts().heartbeat().toNanos();
-    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
   }
 
   // The leader
@@ -59,7 +57,7 @@ final class SnapshotTransfer {
       outgoing = new OutgoingSnapshot(mark);
       leadership.outgoingSnapshots().put(peer, outgoing);
     }
-    if (server.isReachable(peer) && outgoing.isDue(now, timeoutMinNanos, rules)) {
+    if (server.isReachable(peer) && outgoing.isDue(now, server.minElectionTimeoutNanos(), rules)) {
       outgoing.sent(now);
       server.emit(
           new Effect.SendChunk(

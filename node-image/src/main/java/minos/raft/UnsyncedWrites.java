@@ -73,8 +73,7 @@ final class UnsyncedWrites {
    * than before.
    */
   void onPersisted(long write) {
-    Assertion.that(
-        write <= issued, "the disk reported a write that was never requested", write, issued);
+    Assertion.atMost(write, issued, "the disk reported a write that was never requested");
     persisted = Math.max(persisted, write);
     while (!underWay.isEmpty() && underWay.getFirst().write() <= persisted) {
       durableIndex = Math.max(durableIndex, underWay.removeFirst().lastIndex());

@@ -22,6 +22,7 @@ import minos.client.ServerAdminRequest;
 import minos.client.ServerAdminResponse;
 import minos.client.ServerAdminResponse.LogIndices;
 import minos.raft.MembershipChange;
+import minos.raft.MembershipCodec;
 import minos.raft.NodeId;
 import minos.raft.Role;
 
@@ -44,7 +45,7 @@ final class AdminCodecs {
           .codec();
 
   static final Codec<ClusterView> VIEW =
-      RecordLayout.of(ClusterView.class, "leader term membership", NAME, MessageCodec.MEMBERSHIP);
+      RecordLayout.of(ClusterView.class, "leader term membership", NAME, MembershipCodec.CODEC);
 
   private static final Codec<Integer> LIMIT =
       new Codec<>(

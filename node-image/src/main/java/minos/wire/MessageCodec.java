@@ -29,10 +29,6 @@ public final class MessageCodec {
   static final Codec<Entry> ENTRY =
       RecordLayout.of(Entry.class, "kind id payload", KIND, ID, PAYLOAD);
 
-  static final Codec<Membership> MEMBERSHIP =
-      new Codec<>(
-          Membership.class, (to, it) -> MembershipCodec.encode(it, to), MembershipCodec::decode);
-
   /** The metadata of a snapshot, in messages and in snapshot files. */
   public static final Codec<SnapshotMetadata> MARK =
       new Codec<>(SnapshotMetadata.class, MessageCodec::mark, MessageCodec::mark);
@@ -96,12 +92,12 @@ public final class MessageCodec {
 
   private static void mark(Encoder to, SnapshotMetadata mark) {
     ID.encode(mark.last(), to);
-    MEMBERSHIP.encode(mark.membership(), to);
+    MembershipCodec.CODEC.encode(mark.membership(), to);
   }
 
   private static SnapshotMetadata mark(Decoder from) throws MalformedBytesException {
     EntryId last = ID.decode(from);
-    Membership membership = MEMBERSHIP.decode(from);
+    Membership membership = MembershipCodec.CODEC.decode(from);
     if (last.index() < 1) {
       throw from.malformed("snapshot without a last entry");
     }
