@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import minos.bytes.MalformedBytesException;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles frames from bytes as they arrive, on one thread. Uses no memory between frames. */
 public final class FrameAssembler {
@@ -43,22 +44,33 @@ public final class FrameAssembler {
    * @throws IOException if the sink accepts no more, or the memory budget is used up
    */
   public void take(ByteBuffer bytes, Sink sink) throws IOException {
-    while (bytes.hasRemaining()) {
-      if (size == 0 && bytes.remaining() >= Integer.BYTES) {
-        int length = checked(bytes.getInt(bytes.position()), maxBytes);
-        if (length <= bytes.remaining() - Integer.BYTES) {
-          byte[] whole = new byte[length];
-          bytes.getInt();
-          bytes.get(whole);
-          hand(whole, sink);
-          continue;
-        }
-      }
-      goOn(bytes, sink);
+    for (Frame frame = next(bytes); frame != null; frame = next(bytes)) {
+      sink.take(frame);
     }
   }
 
-  static int checked(int length, int maxBytes) throws MalformedBytesException {
+  /** Takes bytes up to the end of the next frame; returns null if they end before it. */
+  @Nullable Frame next(ByteBuffer bytes) throws IOException {
+    if (size > 0 || !holdsFrame(bytes)) {
+      return goOn(bytes);
+    }
+    byte[] whole = new byte[checked(bytes.getInt())];
+    bytes.get(whole);
+    return decode(whole);
+  }
+
+  /** Whether the bytes begin with a whole frame. */
+  static boolean holdsFrame(ByteBuffer bytes) {
+    int content = bytes.remaining() - Integer.BYTES;
+    return content >= 0 && content >= bytes.getInt(bytes.position());
+  }
+
+  /** Whether the length of a frame has arrived, but not all of its content. */
+  boolean isInsideFrame() {
+    return size >= Integer.BYTES;
+  }
+
+  private int checked(int length) throws MalformedBytesException {
     if (length <= 0 || length > maxBytes) {
       throw new MalformedBytesException(
           "invalid frame length " + length + "; allowed are 1 to " + maxBytes + " bytes");
@@ -67,30 +79,31 @@ public final class FrameAssembler {
   }
 
   /** Continues a frame that arrives in several parts. */
-  private void goOn(ByteBuffer bytes, Sink sink) throws IOException {
+  private @Nullable Frame goOn(ByteBuffer bytes) throws IOException {
     fill(bytes, Integer.BYTES);
-    if (size < Integer.BYTES) {
-      return;
+    if (!isInsideFrame()) {
+      return null;
     }
-    int length = checked(ByteBuffer.wrap(begun).getInt(), maxBytes);
+    int length = checked(ByteBuffer.wrap(begun).getInt());
     if (length > FREE_BYTES && held == 0) {
       budget.reserve(length);
       held = length;
     }
     fill(bytes, Integer.BYTES + length);
-    if (size == Integer.BYTES + length) {
-      byte[] whole = Arrays.copyOfRange(begun, Integer.BYTES, size);
-      begun = NOTHING;
-      size = 0;
-      budget.release(held);
-      held = 0;
-      hand(whole, sink);
+    if (size < Integer.BYTES + length) {
+      return null;
     }
+    byte[] whole = Arrays.copyOfRange(begun, Integer.BYTES, size);
+    begun = NOTHING;
+    size = 0;
+    budget.release(held);
+    held = 0;
+    return decode(whole);
   }
 
-  private void hand(byte[] whole, Sink sink) throws IOException {
+  private Frame decode(byte[] whole) throws MalformedBytesException {
     traffic.received().add(Integer.BYTES + whole.length);
-    sink.take(FrameCodec.decode(whole));
+    return FrameCodec.decode(whole);
   }
 
   /**

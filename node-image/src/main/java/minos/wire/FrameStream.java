@@ -1,12 +1,10 @@
 package minos.wire;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -39,12 +37,14 @@ public final class FrameStream {
 
   private final Socket socket;
   private final Socket transport;
-  private final int bufferBytes;
-  private final Arrived arrived;
-  private final DataInputStream in;
-  private final DataOutputStream out;
+  private final InputStream in;
+  private final OutputStream out;
   private final TrafficCounters traffic;
-  private Optional<MemoryBudget> budget = Optional.empty();
+
+  /** Bytes that were received but not decoded yet. */
+  private final ByteBuffer arrived;
+
+  private MemoryBudget budget = UNLIMITED;
 
   /**
    * Reads and writes frames on a socket, which may be a TLS socket on top of another one.
@@ -57,17 +57,16 @@ public final class FrameStream {
       throws IOException {
     this.socket = socket;
     this.transport = transport;
-    this.bufferBytes = bufferBytes;
+
     this.traffic = traffic;
-    this.arrived = new Arrived(socket.getInputStream(), bufferBytes);
-    this.in = new DataInputStream(arrived);
-    this.out =
-        new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), bufferBytes));
+    this.arrived = ByteBuffer.allocate(bufferBytes).flip();
+    this.in = socket.getInputStream();
+    this.out = new BufferedOutputStream(socket.getOutputStream(), bufferBytes);
   }
 
   /** Sets the memory budget for frames that are longer than the buffer. */
   public void readInto(MemoryBudget shared) {
-    budget = Optional.of(shared);
+    budget = shared;
   }
 
   /**
@@ -78,26 +77,17 @@ public final class FrameStream {
    * @throws IOException if the connection ended or was silent for too long
    */
   public Frame read(int maxBytes) throws IOException {
-    int length = FrameAssembler.checked(in.readInt(), maxBytes);
-    if (length <= bufferBytes || budget.isEmpty()) {
-      return decode(length);
+    FrameAssembler assembler = assembler(maxBytes);
+    Frame frame = assembler.next(arrived);
+    while (frame == null) {
+      int count = in.read(arrived.array());
+      if (count < 0) {
+        throw new EOFException(
+            assembler.isInsideFrame() ? "connection ended inside a frame" : null);
+      }
+      frame = assembler.next(arrived.clear().limit(count));
     }
-    budget.get().reserve(length);
-    try {
-      return decode(length);
-    } finally {
-      budget.get().release(length);
-    }
-  }
-
-  private Frame decode(int length) throws IOException {
-    // Grows as bytes arrive, so a false length claims no memory.
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length) {
-      throw new EOFException("connection ended inside a frame");
-    }
-    traffic.received().add(Integer.BYTES + length);
-    return FrameCodec.decode(bytes);
+    return frame;
   }
 
   /** The channel, for non-blocking reads and writes; empty with TLS. */
@@ -107,20 +97,25 @@ public final class FrameStream {
 
   /** The bytes that were read after the last frame. */
   public ByteBuffer rest() {
-    return arrived.rest();
+    return arrived;
   }
 
   /** Returns an assembler for frames that are read from the channel. */
   public FrameAssembler assembler(int maxBytes) {
-    return new FrameAssembler(maxBytes, budget.orElse(UNLIMITED), traffic);
+    return new FrameAssembler(maxBytes, budget, traffic);
   }
 
-  /** Encodes frames in the same way as {@link #write}. */
+  /** Encodes frames, each after its length. */
   public ByteBuffer encode(List<Frame> frames) throws MalformedBytesException {
     List<byte[]> encoded = new ArrayList<>(frames.size());
     int size = 0;
     for (Frame frame : frames) {
-      byte[] bytes = bytes(frame);
+      byte[] bytes = FrameCodec.encode(frame);
+      if (bytes.length > Frame.MAX_BYTES) {
+        throw new MalformedBytesException(
+            "a frame of " + bytes.length + " bytes is too long; the limit is " + Frame.MAX_BYTES);
+      }
+      traffic.sent().add(Integer.BYTES + bytes.length);
       encoded.add(bytes);
       size += Integer.BYTES + bytes.length;
     }
@@ -129,26 +124,14 @@ public final class FrameStream {
     return all.flip();
   }
 
-  private byte[] bytes(Frame frame) throws MalformedBytesException {
-    byte[] bytes = FrameCodec.encode(frame);
-    if (bytes.length > Frame.MAX_BYTES) {
-      throw new MalformedBytesException(
-          "a frame of " + bytes.length + " bytes is too long; the limit is " + Frame.MAX_BYTES);
-    }
-    traffic.sent().add(Integer.BYTES + bytes.length);
-    return bytes;
-  }
-
   /** Whether the next {@link #read} returns without waiting. */
   public boolean hasNext() {
-    return arrived.holdsFrame();
+    return FrameAssembler.holdsFrame(arrived);
   }
 
   /** Writes a frame into the buffer; {@link #flush} sends it. */
   public void write(Frame frame) throws IOException {
-    byte[] bytes = bytes(frame);
-    out.writeInt(bytes.length);
-    out.write(bytes);
+    out.write(encode(List.of(frame)).array());
   }
 
   public void flush() throws IOException {
@@ -166,23 +149,6 @@ public final class FrameStream {
       transport.close();
     } catch (IOException e) {
       // The connection is closed in any case.
-    }
-  }
-
-  /** Bytes that were received but not decoded yet. */
-  private static final class Arrived extends BufferedInputStream {
-    Arrived(InputStream in, int bufferBytes) {
-      super(in, bufferBytes);
-    }
-
-    ByteBuffer rest() {
-      return ByteBuffer.wrap(buf, pos, count - pos);
-    }
-
-    boolean holdsFrame() {
-      int bytes = count - pos;
-      return bytes >= Integer.BYTES
-          && bytes - Integer.BYTES >= ByteBuffer.wrap(buf, pos, Integer.BYTES).getInt();
     }
   }
 }
