@@ -70,6 +70,7 @@ public final class ClientCore {
   private final UnfinishedCalls attempts = new UnfinishedCalls();
   private final RaftRules rules;
   private long nowNanos;
+  private long lastOrder;
   private Consumer<? super Effect> effects = effect -> {};
 
   /** The user's calls in order, which is also that of their deadlines. */
@@ -147,7 +148,7 @@ public final class ClientCore {
     if (calls.isEmpty()) {
       routing.begin(nowNanos);
     }
-    PendingCall pending = new PendingCall(call, request, nowNanos + limitNanos);
+    PendingCall pending = new PendingCall(++lastOrder, call, request, nowNanos + limitNanos);
     calls.put(call, pending);
     attempts.add(pending);
   }
@@ -158,15 +159,15 @@ public final class ClientCore {
     if (routing.pausedUntil() > nowNanos || !attempts.isWaiting()) {
       return;
     }
-    for (UnfinishedCalls.Idle call : attempts.waiting()) {
-      if (mayBeSent(call.pending())) {
-        NodeId to = routing.serverFor(call.pending());
+    for (PendingCall call : attempts.waiting()) {
+      if (mayBeSent(call)) {
+        NodeId to = routing.serverFor(call);
         ClientRequest request = attempts.send(call, to, nowNanos + attemptNanos);
         effects.accept(new Effect.Send(to, request));
       }
     }
     if (opening.isEmpty() && session.isEmpty() && attempts.isWaiting()) {
-      PendingCall open = new PendingCall(0, new ClientCall.Open(), NEVER);
+      PendingCall open = new PendingCall(++lastOrder, 0, new ClientCall.Open(), NEVER);
       opening = Optional.of(open);
       attempts.add(open);
       sendWaiting();
@@ -183,13 +184,13 @@ public final class ClientCore {
 
   // Answers
 
-  private void onResponse(NodeId from, UnfinishedCalls.Idle answered, ClientResponse response) {
-    PendingCall pending = answered.pending();
+  private void onResponse(NodeId from, PendingCall pending, ClientResponse response) {
+
     switch (response) {
       case ClientResponse.Answered(long id, Reply reply) -> {
         routing.answered(pending);
         routing.forgetPauses();
-        onReply(answered, reply);
+        onReply(pending, reply);
       }
       case ClientResponse.Administered(long id, ClusterView cluster) -> {
         routing.answered(pending);
@@ -199,48 +200,48 @@ public final class ClientCore {
           finish(pending, rejectedUnless(pending.isUnknown(), why));
       case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
         pending.failedBecause("no leader accepted the request");
-        attempts.again(answered);
+        attempts.add(pending);
         routing.turnFrom(from, pending, leader, nowNanos);
       }
       case ClientResponse.NoSpace(long id) -> {
         pending.failedBecause("the leader's disk is full");
-        attempts.again(answered);
+        attempts.add(pending);
         routing.turnFrom(from, pending, Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
         pending.failedBecause("the leader lost its leadership");
-        attempts.again(answered);
+        attempts.add(pending);
         routing.turnFrom(from, pending, leader, nowNanos);
         endIfNotToBeRepeated(pending);
       }
     }
   }
 
-  private void onReply(UnfinishedCalls.Idle answered, Reply reply) {
-    PendingCall pending = answered.pending();
+  private void onReply(PendingCall pending, Reply reply) {
+
     if (reply instanceof Reply.SessionOpened(long id)
         && pending.kind() instanceof ClientCall.Open) {
       attempts.forgetLate(pending);
       session = Optional.of(new SessionSequence(id));
       opening = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
-      onNoSession(answered);
+      onNoSession(pending);
     } else {
       finish(pending, new CallOutcome.Ok(reply));
     }
   }
 
   /** The session has expired: this attempt had no effect, but an earlier one may have had. */
-  private void onNoSession(UnfinishedCalls.Idle answered) {
-    PendingCall pending = answered.pending();
+  private void onNoSession(PendingCall pending) {
+
     pending.failedBecause("the client's session has expired");
     session = session.filter(current -> !pending.isIn(current));
     if (pending.isInDoubt()) {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
       pending.leaveSession();
-      attempts.again(answered);
+      attempts.add(pending);
       routing.pause(nowNanos);
     }
   }
@@ -279,7 +280,7 @@ public final class ClientCore {
     }
   }
 
-  private void onLate(UnfinishedCalls.Late late) {
+  private void onLate(UnfinishedCalls.Attempt late) {
     PendingCall pending = late.pending();
     pending.markInDoubt();
     pending.failedBecause(late.server() + " did not answer");

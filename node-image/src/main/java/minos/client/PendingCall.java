@@ -9,6 +9,7 @@ import minos.raft.Assertion;
  * taken effect.
  */
 final class PendingCall {
+  private final long order;
   private final long call;
   private final ClientCall kind;
   private final long deadline;
@@ -18,13 +19,19 @@ final class PendingCall {
   private String lastFailure = "no answer";
 
   /**
+   * @param order position among all calls
    * @param call the user's number for it
    * @param deadline when it must end, on the client's clock
    */
-  PendingCall(long call, ClientCall kind, long deadline) {
+  PendingCall(long order, long call, ClientCall kind, long deadline) {
+    this.order = order;
     this.call = call;
     this.kind = kind;
     this.deadline = deadline;
+  }
+
+  long order() {
+    return order;
   }
 
   long call() {

@@ -1,7 +1,9 @@
 package minos.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import minos.raft.NodeId;
 
 /**
@@ -9,12 +11,16 @@ import minos.raft.NodeId;
  * times are in nanoseconds on the client's clock.
  */
 final class RequestRouting {
+  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(320).toNanos();
+
   private final ServerSelector servers;
 
   /** Selects the server for reads that any server may answer; stays with one while it answers. */
   private final ServerSelector anyServers;
 
-  private final Backoff backoff;
+  private final SplittableRandom random;
+  private long pauseLimit = FIRST_PAUSE_NANOS;
   private long pausedUntil;
 
   /**
@@ -23,7 +29,7 @@ final class RequestRouting {
   RequestRouting(List<NodeId> servers, long seed, long now) {
     this.servers = new ServerSelector(servers);
     this.anyServers = new ServerSelector(servers);
-    this.backoff = new Backoff(seed);
+    this.random = new SplittableRandom(seed);
     this.pausedUntil = now;
   }
 
@@ -35,7 +41,7 @@ final class RequestRouting {
 
   /** Makes the next pause short again. */
   void forgetPauses() {
-    backoff.reset();
+    pauseLimit = FIRST_PAUSE_NANOS;
   }
 
   /** The time until which no request may be sent. */
@@ -43,9 +49,11 @@ final class RequestRouting {
     return pausedUntil;
   }
 
+  /** Pauses for between half the limit and the limit, then doubles it: exponential backoff. */
   void pause(long now) {
     if (now >= pausedUntil) {
-      pausedUntil = now + backoff.nextNanos();
+      pausedUntil = now + pauseLimit / 2 + random.nextLong(pauseLimit / 2);
+      pauseLimit = Math.min(2 * pauseLimit, LONGEST_PAUSE_NANOS);
     }
   }
 

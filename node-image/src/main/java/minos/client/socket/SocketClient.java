@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -36,15 +39,20 @@ import org.jspecify.annotations.Nullable;
  * lock. They must not block, but may start the next call. All methods are thread-safe.
  */
 public final class SocketClient implements AutoCloseable {
+  private static final ScheduledExecutorService TIMER =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("client-timer").factory());
+
   private final Map<NodeId, InetSocketAddress> servers;
   private final Credentials credentials;
   private final LongSupplier clock;
   private final ClientCore core;
-  private final DeadlineTimer alarm;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<NodeId, ServerConnection> connections = new HashMap<>();
   private final Map<Long, Consumer<CallOutcome>> callbacks = new LinkedHashMap<>();
   private long lastCall;
+  private long alarmAt = Long.MAX_VALUE;
   private boolean closed;
 
   /**
@@ -79,7 +87,6 @@ public final class SocketClient implements AutoCloseable {
     this.clock = clock;
     this.core =
         new ClientCore(List.copyOf(servers.keySet()), limit, rules, seed, clock.getAsLong());
-    this.alarm = new DeadlineTimer(clock, this::onAlarm);
   }
 
   /**
@@ -138,7 +145,7 @@ public final class SocketClient implements AutoCloseable {
       if (event != null && !closed) {
         core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, finished));
         core.step(event, effect -> carryOut(effect, finished));
-        alarm.setFor(core.nextDeadlineNanos());
+        setAlarm(core.nextDeadlineNanos());
       }
     } finally {
       lock.unlock();
@@ -168,9 +175,18 @@ public final class SocketClient implements AutoCloseable {
     return connection;
   }
 
+  /** Keeps the earliest deadline; if that comes too early, the next step sets it again. */
+  private void setAlarm(long deadlineNanos) {
+    if (deadlineNanos < alarmAt) {
+      alarmAt = deadlineNanos;
+      long delay = Math.max(0, deadlineNanos - clock.getAsLong());
+      var ignored = TIMER.schedule(this::onAlarm, delay, TimeUnit.NANOSECONDS);
+    }
+  }
+
   private void onAlarm() {
     step(() -> {
-      alarm.hasRung();
+      alarmAt = Long.MAX_VALUE;
       return new ClientCore.Event.Tick(clock.getAsLong());
     });
   }
