@@ -92,8 +92,7 @@ public final class CommitChecker {
   /** Records that a server has replaced its state by a leader's snapshot. */
   public void onInstalled(NodeId server, SnapshotMetadata mark, long digest) {
     installed++;
-    assertCommitted(server, mark);
-    compareStates(server, mark.index(), digest);
+    onSnapshot(server, mark, digest);
   }
 
   private void assertCommitted(NodeId server, SnapshotMetadata mark) {

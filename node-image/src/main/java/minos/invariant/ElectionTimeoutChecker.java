@@ -27,10 +27,6 @@ final class ElectionTimeoutChecker {
   private long lastWait;
   private int equalWaits;
 
-  void onStart(ObservedServer server) {
-    restart(server);
-  }
-
   /** Records that the election timeout of a server starts again. */
   void restart(ObservedServer server) {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());

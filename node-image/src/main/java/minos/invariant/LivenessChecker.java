@@ -46,7 +46,7 @@ public final class LivenessChecker {
 
   public void onStart(ObservedServer server) {
     followed.remove(server.id());
-    timers.onStart(server);
+    timers.restart(server);
     leaderChecker.onStart(server);
     hearing.onStart(server);
   }

@@ -23,17 +23,12 @@ final class SortedStringSet implements StringCollection {
     return size;
   }
 
-  @Override
-  public void take(String text) {
-    boolean ignored = add(text);
-  }
-
   boolean contains(String text) {
     return !leaves.isEmpty() && Arrays.binarySearch(leaves.get(leafFor(text)), text) >= 0;
   }
 
-  /** Adds a string, and returns whether it was absent. */
-  boolean add(String text) {
+  @Override
+  public boolean add(String text) {
     if (leaves.isEmpty()) {
       leaves.add(new String[] {text});
       size = 1;

@@ -27,15 +27,11 @@ final class StateDigest {
   }
 
   private void add(byte[] bytes) {
-    add(bytes.length);
+    for (int shift = 0; shift < 32; shift += 8) {
+      mix(bytes.length >>> shift & 0xFF);
+    }
     for (byte b : bytes) {
       mix(b & 0xFF);
-    }
-  }
-
-  private void add(int number) {
-    for (int shift = 0; shift < 32; shift += 8) {
-      mix(number >>> shift & 0xFF);
     }
   }
 

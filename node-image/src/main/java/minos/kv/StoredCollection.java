@@ -22,7 +22,7 @@ sealed interface StoredCollection extends StoredObject permits StoredSet, Stored
   default void takeRun(Decoder from) throws MalformedBytesException {
     int count = from.count();
     for (int i = 0; i < count; i++) {
-      texts().take(from.text());
+      texts().add(from.text());
     }
   }
 }

@@ -64,15 +64,7 @@ public final class StoredQueue implements StoredCollection {
                 store.queues().keep(queue);
                 return queue.number();
               });
-      case Push(long id, String element) ->
-          store
-              .queues()
-              .on(
-                  id,
-                  queue -> {
-                    queue.elements.add(element);
-                    return new Reply.Done();
-                  });
+      case Push(long id, String element) -> store.queues().on(id, queue -> queue.push(element));
       case Pop(long id) -> store.queues().on(id, queue -> value(queue.elements.poll()));
     };
   }
@@ -87,6 +79,11 @@ public final class StoredQueue implements StoredCollection {
 
   private static Reply value(@Nullable String element) {
     return new Reply.Value(Optional.ofNullable(element));
+  }
+
+  private Reply push(String element) {
+    elements.add(element);
+    return new Reply.Done();
   }
 
   private Reply number() {
@@ -132,9 +129,13 @@ public final class StoredQueue implements StoredCollection {
 
     /** The label of a queue; empty if no queue has this number. */
     Optional<String> labelOf(long id) {
+      return find(id).map(queue -> queue.label);
+    }
+
+    private Optional<StoredQueue> find(long id) {
       return id < 1 || id > queues.size()
           ? Optional.empty()
-          : Optional.of(queues.get((int) id - 1).label);
+          : Optional.of(queues.get((int) id - 1));
     }
 
     /** Adds the queues of a snapshot, in any order. */
@@ -149,10 +150,7 @@ public final class StoredQueue implements StoredCollection {
     }
 
     private Reply on(long id, Function<StoredQueue, Reply> operation) {
-      if (id < 1 || id > queues.size()) {
-        return new Reply.NoQueue(id);
-      }
-      return operation.apply(queues.get((int) id - 1));
+      return find(id).map(operation).orElseGet(() -> new Reply.NoQueue(id));
     }
   }
 }

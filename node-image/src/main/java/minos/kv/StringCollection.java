@@ -9,8 +9,8 @@ import java.util.List;
 sealed interface StringCollection extends Iterable<String> permits StringSequence, SortedStringSet {
   int size();
 
-  /** Adds the next string in the order of {@link #iterator}. */
-  void take(String text);
+  /** Adds a string, and returns whether the collection has changed. */
+  boolean add(String text);
 
   /** Iterates over the current strings; creating the iterator costs almost nothing. */
   @Override

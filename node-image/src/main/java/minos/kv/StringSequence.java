@@ -34,11 +34,7 @@ final class StringSequence implements StringCollection {
   }
 
   @Override
-  public void take(String text) {
-    add(text);
-  }
-
-  void add(String text) {
+  public boolean add(String text) {
     if (put == last.texts.length) {
       Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * put));
       last.next = chunk;
@@ -47,6 +43,7 @@ final class StringSequence implements StringCollection {
     }
     last.texts[put++] = text;
     size++;
+    return true;
   }
 
   /** The oldest string, without removing it. */

@@ -62,10 +62,7 @@ record DataFolder(
           case TORN -> VolatileDisk.tearing(folder, new SplittableRandom(System.nanoTime()));
         };
     return new MeasuredDisk(
-        under.apply(disk),
-        System::nanoTime,
-        recorder.counters().appends::record,
-        recorder.counters().fsyncs::record);
+        under.apply(disk), recorder.counters().appends::record, recorder.counters().fsyncs::record);
   }
 
   private ServerStorage memory(Disk disk, RaftRules rules) throws IOException {

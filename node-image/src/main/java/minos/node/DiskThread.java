@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import minos.node.replica.QueuedSnapshotOperations.Step;
 import minos.node.storage.DurableLog;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;
@@ -19,10 +20,6 @@ import minos.raft.EntryId;
  * durable with one fsync. Meanwhile the next batch gathers, so a slow disk gets larger batches.
  */
 final class DiskThread {
-  /** A step of the disk thread, which carries out all steps in order. */
-  private interface Step {
-    void run() throws IOException;
-  }
 
   private final DurableLog log;
   private final LongConsumer persisted;

@@ -1,5 +1,6 @@
 package minos.node;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -30,7 +31,7 @@ import minos.raft.TermAndVote;
  * <p>Commits are frequent, so at most one per second is recorded, and the last one before any other
  * event.
  */
-public final class EventRecorder implements ReplicaListener, AutoCloseable {
+public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeId self;

@@ -1,6 +1,9 @@
 package minos.node;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import minos.client.ClientRequest;
@@ -8,9 +11,13 @@ import minos.client.ClientResponse;
 import minos.client.ServerAdminRequest;
 import minos.client.ServerAdminResponse;
 import minos.node.admin.ServerCounters;
+import minos.node.net.HostPort;
 import minos.node.net.InboundHandler;
 import minos.node.net.PeerLinks;
+import minos.node.replica.Replica;
 import minos.raft.Message;
+import minos.raft.NodeId;
+import minos.raft.RaftCore;
 import minos.wire.Frame;
 import minos.wire.FrameSizeEstimate;
 
@@ -22,7 +29,7 @@ import minos.wire.FrameSizeEstimate;
 record InboundDispatcher(
     PeerLinks peers,
     ReplicaLoop loop,
-    ServerAdminRequestHandler administration,
+    AtomicBoolean detached,
     ServerCounters counters,
     BooleanSupplier shuttingDown)
     implements InboundHandler {
@@ -61,7 +68,10 @@ record InboundDispatcher(
 
   @Override
   public void request(ServerAdminRequest request, Consumer<ServerAdminResponse> answer) {
-    administration.asked(request, answer);
+    // On the event loop, so that an answer proves that the loop is running.
+    if (!loop.offer(replica -> answer.accept(answer(request, replica)))) {
+      answer.accept(new ServerAdminResponse.Refused("the server is overloaded; try again later"));
+    }
   }
 
   @Override
@@ -73,5 +83,43 @@ record InboundDispatcher(
   public void cancel(Consumer<News> news) {
     // If the loop is overloaded, the watcher stays until the next committed entry removes it.
     boolean ignored = loop.offer(replica -> replica.watchers().forget(news));
+  }
+
+  private ServerAdminResponse answer(ServerAdminRequest request, Replica replica) {
+    return switch (request) {
+      case ServerAdminRequest.Status() -> status(replica);
+      case ServerAdminRequest.Entries(long from, int max) ->
+          new ServerAdminResponse.LogEntries(
+              replica.status().commitIndex(), replica.entries(from, max));
+      case ServerAdminRequest.Detach() -> {
+        detached.set(true);
+        yield new ServerAdminResponse.Done();
+      }
+      case ServerAdminRequest.Attach() -> {
+        detached.set(false);
+        yield new ServerAdminResponse.Done();
+      }
+    };
+  }
+
+  private ServerAdminResponse status(Replica replica) {
+    RaftCore.Status core = replica.status();
+    Map<NodeId, String> servers = new LinkedHashMap<>();
+    for (NodeId member : core.membership().all()) {
+      servers.put(member, peers.addressOf(member).map(HostPort::toString).orElse("unknown"));
+    }
+    return new ServerAdminResponse.ServerStatus(
+        core.self(),
+        core.term(),
+        core.role(),
+        core.leader(),
+        new ServerAdminResponse.LogIndices(
+            replica.firstIndex(),
+            core.commitIndex(),
+            replica.appliedIndex(),
+            core.log().lastIndex()),
+        detached.get(),
+        servers,
+        core.membership().learners());
   }
 }

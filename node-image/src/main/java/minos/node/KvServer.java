@@ -24,7 +24,6 @@ import minos.node.net.PeerLinks;
 import minos.node.net.Reactor;
 import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.Replica;
-import minos.node.replica.SnapshotOperations;
 import minos.raft.RaftConfig;
 import minos.raft.RaftCore;
 import minos.raft.RaftRules;
@@ -136,16 +135,11 @@ public final class KvServer implements AutoCloseable {
             socket,
             ClientLimit.clients(),
             new InboundDispatcher(
-                peers,
-                loop,
-                new ServerAdminRequestHandler(peers, loop, network.detached()),
-                recorder.counters(),
-                () -> shuttingDown),
+                peers, loop, network.detached(), recorder.counters(), () -> shuttingDown),
             network,
             log);
-    ServerMetrics metrics =
-        new ServerMetrics(recorder.counters(), network.traffic(), loop, peers, listener);
-    this.report = new StatusReport(options, loop, peers, metrics);
+    this.report =
+        new StatusReport(options, loop, peers, recorder.counters(), network.traffic(), listener);
   }
 
   private void fail(Throwable why, Consumer<Throwable> fatal) {
@@ -199,7 +193,7 @@ public final class KvServer implements AutoCloseable {
             rules,
             now);
     peers.membershipChanged(core.status().membership());
-    SnapshotOperations snapshots =
+    QueuedSnapshotOperations snapshots =
         new QueuedSnapshotOperations(
             stored.memory().snapshots(),
             rules,

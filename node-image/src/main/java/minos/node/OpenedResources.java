@@ -1,5 +1,6 @@
 package minos.node;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -12,12 +13,12 @@ import minos.node.net.HostPort;
  * The resources that a starting server has opened so far. Unless the start succeeds, they are
  * closed in reverse order.
  */
-final class OpenedResources implements AutoCloseable {
+final class OpenedResources implements Closeable {
   private static final int BACKLOG = 1024;
 
-  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final Deque<Closeable> resources = new ArrayDeque<>();
 
-  <T extends AutoCloseable> T add(T resource) {
+  <T extends Closeable> T add(T resource) {
     resources.push(resource);
     return resource;
   }
@@ -50,18 +51,8 @@ final class OpenedResources implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (AutoCloseable resource : resources) {
-      close(resource);
-    }
-  }
-
-  private static void close(AutoCloseable resource) throws IOException {
-    try {
+    for (Closeable resource : resources) {
       resource.close();
-    } catch (IOException | RuntimeException e) {
-      throw e;
-    } catch (Exception e) {
-      throw new IOException(e);
     }
   }
 }

@@ -1,8 +1,8 @@
 package minos.node;
 
 import minos.node.net.PeerLinks;
+import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.ReplicaEnvironment;
-import minos.node.replica.SnapshotOperations;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Membership;
@@ -11,7 +11,7 @@ import minos.raft.NodeId;
 
 /** Connects the replica of a real server with its connections, disk threads and event log. */
 record RealReplicaEnvironment(
-    DiskThread disk, PeerLinks peers, EventRecorder listener, SnapshotOperations snapshots)
+    DiskThread disk, PeerLinks peers, EventRecorder listener, QueuedSnapshotOperations snapshots)
     implements ReplicaEnvironment {
 
   @Override

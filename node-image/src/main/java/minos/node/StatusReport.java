@@ -1,6 +1,7 @@
 package minos.node;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,17 +11,29 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import minos.node.admin.PrometheusText;
+import minos.node.admin.ServerCounters;
 import minos.node.config.ServerOptions;
 import minos.node.json.JsonFormatter;
+import minos.node.net.ConnectionAcceptor;
+import minos.node.net.OutboundPeerLink;
 import minos.node.net.PeerLinks;
 import minos.node.replica.Replica;
+import minos.raft.NodeId;
 import minos.raft.RaftCore;
+import minos.raft.Role;
+import minos.wire.TrafficCounters;
 
 /**
  * The server's status and metrics. They come from the loop, so an answer proves that the loop runs.
  */
 record StatusReport(
-    ServerOptions options, ReplicaLoop loop, PeerLinks peers, ServerMetrics serverMetrics) {
+    ServerOptions options,
+    ReplicaLoop loop,
+    PeerLinks peers,
+    ServerCounters counters,
+    TrafficCounters traffic,
+    ConnectionAcceptor listener) {
   /**
    * The status as JSON.
    *
@@ -36,7 +49,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String metrics() {
-    return said(serverMetrics::of);
+    return said(this::measure);
   }
 
   private String said(Function<Replica, String> query) {
@@ -87,5 +100,66 @@ record StatusReport(
     status.put("wallClockMillis", System.currentTimeMillis());
     status.put("pid", ProcessHandle.current().pid());
     return status;
+  }
+
+  private String measure(Replica replica) {
+    RaftCore.Status core = replica.status();
+    Collection<OutboundPeerLink> links = peers.links().values();
+    long connected = links.stream().filter(OutboundPeerLink::isConnected).count();
+    long waiting = links.stream().mapToLong(OutboundPeerLink::waiting).sum();
+    long dropped = links.stream().mapToLong(OutboundPeerLink::dropped).sum();
+    PrometheusText metrics =
+        new PrometheusText()
+            .labelled(
+                "info",
+                "gauge",
+                "Always 1; the labels identify the server.",
+                Map.of(labels(core.self()), 1L))
+            .labelled(
+                "role", "gauge", "1 for the current role, 0 for the others.", roles(core.role()))
+            .gauge("term", "Current Raft term.", core.term())
+            .gauge("commit_index", "Index of the last committed log entry.", core.commitIndex())
+            .gauge("applied_index", "Index of the last applied log entry.", replica.appliedIndex())
+            .gauge("last_index", "Index of the last log entry.", core.log().lastIndex())
+            .gauge("first_index", "Index of the first log entry.", replica.firstIndex())
+            .gauge("sessions", "Client sessions.", replica.sessions())
+            .gauge(
+                "questions", "Client requests without a response yet.", replica.pendingRequests())
+            .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waiting())
+            .gauge("loop_bytes", "Memory used by these tasks.", loop.waitingBytes())
+            .gauge("disk_bytes", "Bytes that wait to become durable.", loop.disk().backlogBytes())
+            .gauge("peers_connected", "Peers that answer pings.", connected)
+            .gauge("peer_frames_waiting", "Messages to peers that wait to be sent.", waiting)
+            .counter(
+                "peer_frames_dropped_total",
+                "Messages to peers dropped because a queue was full.",
+                dropped)
+            .gauge("clients_connected", "Connected clients.", listener.clients())
+            .gauge(
+                "client_bytes",
+                "Memory used by requests and responses of clients.",
+                listener.clientBytes())
+            .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.sent().sum())
+            .counter(
+                "received_bytes_total",
+                "Bytes received from peers and clients.",
+                traffic.received().sum());
+    counters.addTo(metrics);
+    return metrics.toString();
+  }
+
+  private static String labels(NodeId self) {
+    return PrometheusText.label("id", self.name())
+        + ","
+        + PrometheusText.label("version", NodeMain.version());
+  }
+
+  private static Map<String, Long> roles(Role role) {
+    Map<String, Long> roles = new LinkedHashMap<>();
+    for (Role one : Role.values()) {
+      String word = one.name().toLowerCase(Locale.ROOT);
+      roles.put(PrometheusText.label("role", word), one == role ? 1L : 0L);
+    }
+    return roles;
   }
 }

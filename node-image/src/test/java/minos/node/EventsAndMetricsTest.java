@@ -44,7 +44,7 @@ class EventsAndMetricsTest {
     cluster.operation =
         node ->
             new LogAndSecurityOptions(
-                Optional.of(events(node)), Optional.empty(), Optional.empty(), List.of());
+                Optional.of(events(node)), Optional.empty(), Optional.empty(), List.of(), false);
     return cluster;
   }
 

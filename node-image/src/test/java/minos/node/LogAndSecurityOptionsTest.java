@@ -82,7 +82,7 @@ class LogAndSecurityOptionsTest {
       cluster.operation =
           node ->
               new LogAndSecurityOptions(
-                  Optional.of(events), Optional.empty(), Optional.empty(), List.of());
+                  Optional.of(events), Optional.empty(), Optional.empty(), List.of(), false);
       cluster.startAll();
       assertEquals(done(), cluster.client().put("x", "1"));
     }
@@ -147,7 +147,11 @@ class LogAndSecurityOptionsTest {
       cluster.operation =
           node ->
               new LogAndSecurityOptions(
-                  Optional.empty(), Optional.empty(), Optional.of(folder.resolve("no")), List.of());
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(folder.resolve("no")),
+                  List.of(),
+                  false);
       for (int i = 0; i < 3; i++) {
         try {
           cluster.start(n1);
@@ -156,7 +160,7 @@ class LogAndSecurityOptionsTest {
           assertTrue(String.valueOf(e.getMessage()).contains("cannot be read"), e::toString);
         }
       }
-      cluster.operation = node -> LogAndSecurityOptions.PLAIN;
+      cluster.operation = node -> TestCluster.PLAIN;
 
       cluster.start(n1); // the port and the disk are free
 

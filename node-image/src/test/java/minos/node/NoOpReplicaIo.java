@@ -1,7 +1,7 @@
 package minos.node;
 
+import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.ReplicaEnvironment;
-import minos.node.replica.SnapshotOperations;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Message;
@@ -22,7 +22,7 @@ public class NoOpReplicaIo implements ReplicaEnvironment {
   public void resetLog(EntryId at) {}
 
   @Override
-  public SnapshotOperations snapshots() {
+  public QueuedSnapshotOperations snapshots() {
     throw new AssertionError("no snapshot is due");
   }
 

@@ -46,12 +46,17 @@ import minos.secure.Credentials;
 
 /** Servers in this process, with real sockets and disks. */
 public final class TestCluster implements AutoCloseable {
+  /** No event log, no TLS, no token. */
+  static final LogAndSecurityOptions PLAIN =
+      new LogAndSecurityOptions(
+          Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
+
   final Map<NodeId, HostPort> addresses = new LinkedHashMap<>();
   final ConcurrentLinkedQueue<Throwable> fatal = new ConcurrentLinkedQueue<>();
   final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
 
   /** Options of each server; set before it starts. */
-  Function<NodeId, LogAndSecurityOptions> operation = node -> LogAndSecurityOptions.PLAIN;
+  Function<NodeId, LogAndSecurityOptions> operation = node -> PLAIN;
 
   /** Shortest election timeout of each server; set before it starts. */
   Function<NodeId, Duration> electionTimeout = node -> Duration.ofMillis(300);

@@ -92,7 +92,7 @@ class TlsClusterTest {
       cluster.operation =
           node ->
               new LogAndSecurityOptions(
-                  Optional.empty(), Optional.empty(), Optional.of(token), List.of());
+                  Optional.empty(), Optional.empty(), Optional.of(token), List.of(), false);
       cluster.startAll();
       cluster.credentials = new Credentials(Optional.empty(), "s3cret");
       assertEquals(done(), cluster.client().put("x", "1"));
@@ -117,7 +117,8 @@ class TlsClusterTest {
                         certificates.file(node + ".key"),
                         certificates.file("ca.pem"))),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false);
     return cluster.startAll();
   }
 

@@ -2,6 +2,7 @@ package minos.node.admin;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import minos.node.json.JsonFormatter;
  * Serves {@code GET /status} and {@code GET /metrics} over HTTP; in tests also {@code POST
  * /sabotage}.
  */
-public final class AdminEndpoint implements AutoCloseable {
+public final class AdminEndpoint implements Closeable {
   private static final int ORDER_BYTES = 1000;
   private static final String JSON = "application/json";
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";

@@ -1,6 +1,7 @@
 package minos.node.admin;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A histogram of durations, with buckets from 50 microseconds to 10 seconds. */
@@ -25,14 +26,8 @@ public final class DurationHistogram {
     10_000_000
   };
 
-  private final LongAdder[] counts = new LongAdder[BOUNDS_MICROS.length + 1];
+  private final AtomicLongArray counts = new AtomicLongArray(BOUNDS_MICROS.length + 1);
   private final LongAdder sumNanos = new LongAdder();
-
-  public DurationHistogram() {
-    for (int i = 0; i < counts.length; i++) {
-      counts[i] = new LongAdder();
-    }
-  }
 
   public void record(long nanos) {
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999);
@@ -40,7 +35,7 @@ public final class DurationHistogram {
     while (bucket < BOUNDS_MICROS.length && micros > BOUNDS_MICROS[bucket]) {
       bucket++;
     }
-    counts[bucket].increment();
+    counts.incrementAndGet(bucket);
     sumNanos.add(nanos);
   }
 
@@ -49,10 +44,10 @@ public final class DurationHistogram {
     to.head(name, "histogram", help);
     long below = 0;
     for (int i = 0; i < BOUNDS_MICROS.length; i++) {
-      below += counts[i].sum();
+      below += counts.get(i);
       to.sample(name + "_bucket{le=\"" + BOUNDS_MICROS[i] / 1e6 + "\"}", below);
     }
-    below += counts[BOUNDS_MICROS.length].sum();
+    below += counts.get(BOUNDS_MICROS.length);
     to.sample(name + "_bucket{le=\"+Inf\"}", below);
     to.sample(name + "_sum", sumNanos.sum() / 1e9);
     to.sample(name + "_count", below);

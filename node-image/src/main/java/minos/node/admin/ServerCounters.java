@@ -1,9 +1,8 @@
 package minos.node.admin;
 
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import minos.client.ClientRequest;
@@ -43,7 +42,7 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     }
   }
 
-  private final Map<Kind, LongAdder> events = new EnumMap<>(Kind.class);
+  private final Map<Kind, Long> events = new ConcurrentHashMap<>();
   private final Outcomes proposals = new Outcomes();
   private final Outcomes reads = new Outcomes();
 
@@ -53,15 +52,9 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   /** The durations of fsyncs of files in the data folder. */
   public final DurationHistogram fsyncs = new DurationHistogram();
 
-  public ServerCounters() {
-    for (Kind kind : Kind.values()) {
-      events.put(kind, new LongAdder());
-    }
-  }
-
   @Override
   public void accept(NodeEvent event) {
-    count(event.kind()).increment();
+    events.merge(event.kind(), 1L, Long::sum);
   }
 
   /**
@@ -107,10 +100,6 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   }
 
   private long sum(Kind kind) {
-    return count(kind).sum();
-  }
-
-  private LongAdder count(Kind kind) {
-    return Objects.requireNonNull(events.get(kind));
+    return events.getOrDefault(kind, 0L);
   }
 }

@@ -97,4 +97,16 @@ final class CommandLineFlags {
       throw new IllegalArgumentException(option + ": '" + text + "' is not an integer", e);
     }
   }
+
+  /** Returns one of these words, the first by default. */
+  String word(String option, String... words) {
+    List<String> known = List.of(words);
+    String word = one(option).orElse(known.getFirst());
+    if (!known.contains(word)) {
+      String others = String.join(", ", known.subList(0, words.length - 1));
+      throw new IllegalArgumentException(
+          "%s: '%s' is not %s or %s".formatted(option, word, others, known.getLast()));
+    }
+    return word;
+  }
 }

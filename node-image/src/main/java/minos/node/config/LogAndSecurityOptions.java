@@ -23,15 +23,6 @@ public record LogAndSecurityOptions(
     List<String> notes,
     boolean acceptsFaultCommands) {
 
-  /** Creates the options of a server that accepts no commands for tests. */
-  public LogAndSecurityOptions(
-      Optional<Path> events,
-      Optional<LogAndSecurityOptions.TlsFiles> tls,
-      Optional<Path> clientToken,
-      List<String> notes) {
-    this(events, tls, clientToken, notes, false);
-  }
-
   /**
    * The PEM files with certificates and private key.
    *
@@ -55,8 +46,4 @@ public record LogAndSecurityOptions(
     return new Credentials(
         secured, clientToken.isPresent() ? Credentials.token(clientToken.get()) : "");
   }
-
-  /** The default options: no event log, no TLS, no token. */
-  public static final LogAndSecurityOptions PLAIN =
-      new LogAndSecurityOptions(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 }

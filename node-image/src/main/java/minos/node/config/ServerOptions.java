@@ -173,8 +173,7 @@ public record ServerOptions(
     ServerOptions options =
         new ServerOptions(
             id,
-            StorageOptions.of(
-                CommandLineFlags.path("--data", given.required("--data")), given::one),
+            StorageOptions.of(given),
             given.one("--listen").map(text -> CommandLineFlags.address("--listen", text)),
             given
                 .one("--admin")
@@ -186,7 +185,7 @@ public record ServerOptions(
                 given.one("--seed").map(text -> CommandLineFlags.number("--seed", text)),
                 drift(given.one("--lease-reads"))),
             operation(given, notes),
-            new Peers(servers, joins(given.one("--cluster").orElse("new"))));
+            new Peers(servers, given.word("--cluster", "new", "join").equals("join")));
     HostPort ignored = options.address(); // throws if the address is missing
     return options;
   }
@@ -231,24 +230,11 @@ public record ServerOptions(
   }
 
   private static boolean acceptsFaultCommands(CommandLineFlags given) {
-    String word = given.one("--sabotage").orElse("refused");
-    boolean obeyed = word.equals("obeyed");
-    if (!obeyed && !word.equals("refused")) {
-      throw new IllegalArgumentException("--sabotage: '" + word + "' is not refused or obeyed");
-    }
+    boolean obeyed = given.word("--sabotage", "refused", "obeyed").equals("obeyed");
     if (obeyed && !given.has("--admin")) {
       throw new IllegalArgumentException("--sabotage obeyed: also needs --admin HOST:PORT");
     }
     return obeyed;
-  }
-
-  private static boolean joins(String cluster) {
-    return switch (cluster) {
-      case "new" -> false;
-      case "join" -> true;
-      default ->
-          throw new IllegalArgumentException("--cluster: '" + cluster + "' is not new or join");
-    };
   }
 
   private static OptionalDouble drift(Optional<String> given) {

@@ -3,8 +3,6 @@ package minos.node.config;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.node.storage.DurableLog;
@@ -40,10 +38,8 @@ public record StorageOptions(
     TORN
   }
 
-  /**
-   * @param given returns the user's value of an option, if any
-   */
-  static StorageOptions of(Path data, Function<String, Optional<String>> given) {
+  static StorageOptions of(CommandLineFlags given) {
+    Path data = CommandLineFlags.path("--data", given.required("--data"));
     CompactionSettings usual = CompactionSettings.DEFAULT;
     long after = size("--snapshot-after", given, usual.logBytes());
     long kept = size("--keep-log", given, Math.min(usual.tailBytes(), after));
@@ -52,7 +48,7 @@ public record StorageOptions(
     }
     return new StorageOptions(
         data,
-        kind(given.apply("--disk").orElse("real")),
+        Kind.valueOf(given.word("--disk", "real", "volatile", "torn").toUpperCase(Locale.ROOT)),
         new CompactionSettings(after, kept, usual.chunkBytes()),
         segment(size("--segment", given, DurableLog.SEGMENT_BYTES)));
   }
@@ -64,26 +60,16 @@ public record StorageOptions(
     return (int) bytes;
   }
 
-  private static Kind kind(String word) {
-    for (Kind kind : Kind.values()) {
-      if (kind.name().toLowerCase(Locale.ROOT).equals(word)) {
-        return kind;
-      }
-    }
-    throw new IllegalArgumentException("--disk: '" + word + "' is not real, volatile or torn");
+  private static long size(String option, CommandLineFlags given, long usual) {
+    return given.one(option).map(text -> size(option, text)).orElse(usual);
   }
 
-  private static long size(String option, Function<String, Optional<String>> given, long usual) {
-    return given
-        .apply(option)
-        .map(text -> {
-          Matcher matcher = SIZE.matcher(text);
-          if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                option + ": '" + text + "' is not a size such as 65536, 64k, 64m or 1g");
-          }
-          return Long.parseLong(matcher.group(1)) * UNITS.getOrDefault(matcher.group(2), 1L);
-        })
-        .orElse(usual);
+  private static long size(String option, String text) {
+    Matcher matcher = SIZE.matcher(text);
+    if (!matcher.matches()) {
+      throw new IllegalArgumentException(
+          option + ": '" + text + "' is not a size such as 65536, 64k, 64m or 1g");
+    }
+    return Long.parseLong(matcher.group(1)) * UNITS.getOrDefault(matcher.group(2), 1L);
   }
 }

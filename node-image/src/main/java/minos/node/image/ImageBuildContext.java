@@ -66,8 +66,6 @@ public final class ImageBuildContext {
     Path code = codeLocation();
     if (packed.isPresent()) {
       digest.update(packed.get());
-    } else if (Files.isRegularFile(code)) {
-      digest.update(Files.readAllBytes(code));
     } else {
       for (Path file : filesBelow(code)) {
         digest.update(code.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
@@ -87,11 +85,15 @@ public final class ImageBuildContext {
     }
   }
 
-  /** The server's jar, which is a file inside the jar with all of Minos. */
+  /** The server's jar: a file inside the jar with all of Minos, or the jar that this code is in. */
   private static Optional<byte[]> packedJar() throws IOException {
     try (InputStream in = ImageBuildContext.class.getResourceAsStream("/minos/node/" + JAR)) {
-      return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+      if (in != null) {
+        return Optional.of(in.readAllBytes());
+      }
     }
+    Path code = codeLocation();
+    return Files.isRegularFile(code) ? Optional.of(Files.readAllBytes(code)) : Optional.empty();
   }
 
   private static Path codeLocation() throws IOException {
@@ -104,10 +106,7 @@ public final class ImageBuildContext {
   }
 
   private static void writeJar(Path code, OutputStream out) throws IOException {
-    if (Files.isRegularFile(code)) {
-      Files.copy(code, out);
-      return;
-    }
+
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, NodeMain.class.getName());

@@ -16,16 +16,15 @@ final class ConnectedClients {
   /**
    * The maximum memory for long frames that are being received and responses that are being sent.
    */
-  static final long MAX_BYTES = 64L << 20;
+  private static final long MAX_BYTES = 64L << 20;
 
   private final int places;
-  private final long maxBytes;
+
   private final Set<ClientConnection> connected = ConcurrentHashMap.newKeySet();
   private final AtomicLong held = new AtomicLong();
 
-  ConnectedClients(int places, long maxBytes) {
+  ConnectedClients(int places) {
     this.places = places;
-    this.maxBytes = maxBytes;
   }
 
   void enter(ClientConnection client) {
@@ -49,7 +48,7 @@ final class ConnectedClients {
     }
     boolean stays = true;
     long now = held.addAndGet(bytes);
-    while (now > maxBytes) {
+    while (now > MAX_BYTES) {
       Optional<ClientConnection> holdsMost = lowest(one -> -one.held());
       if (holdsMost.isEmpty()) {
         return stays;

@@ -63,7 +63,7 @@ public final class ConnectionAcceptor {
     this.network = network;
     this.log = new RateLimitedLogger(log);
     this.unidentified = new UnidentifiedConnections(self.name());
-    this.clients = new ConnectedClients(maxClients, ConnectedClients.MAX_BYTES);
+    this.clients = new ConnectedClients(maxClients);
     this.thread = Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::run);
   }
 

@@ -1,5 +1,6 @@
 package minos.node.net;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -15,7 +16,7 @@ import minos.wire.Outbox;
  * Reads and writes all connections without TLS, on one thread. A connection costs a few hundred
  * bytes, and a frame reaches the loop without waking up another thread.
  */
-public final class Reactor implements AutoCloseable {
+public final class Reactor implements Closeable {
   private static final int BUFFER_BYTES = 256 << 10;
   private static final long LOOK_MILLIS = 200;
 
@@ -94,10 +95,8 @@ public final class Reactor implements AutoCloseable {
   }
 
   private void welcome() {
-    PlaintextTransport transport = addedTransports.poll();
-    while (transport != null) {
-      transport.register(selector);
-      transport = addedTransports.poll();
+    while (!addedTransports.isEmpty()) {
+      addedTransports.remove().register(selector);
     }
   }
 

@@ -2,10 +2,8 @@ package minos.node.net;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -19,9 +17,9 @@ final class UnidentifiedConnections {
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long LOOK_MILLIS = 250;
 
-  private record UnidentifiedSocket(Socket socket, long since) {}
+  /** When each connection arrived, the oldest first. */
+  private final LinkedHashMap<Socket, Long> waiting = new LinkedHashMap<>();
 
-  private final Deque<UnidentifiedSocket> waiting = new ArrayDeque<>();
   private final Thread timeoutThread;
 
   UnidentifiedConnections(String name) {
@@ -39,25 +37,16 @@ final class UnidentifiedConnections {
   }
 
   void arrived(Socket socket) {
-    List<UnidentifiedSocket> gone = new ArrayList<>();
     synchronized (waiting) {
-      waiting.addLast(new UnidentifiedSocket(socket, System.nanoTime()));
-      if (waiting.size() > MAX) {
-        gone.add(waiting.removeFirst());
-      }
+      waiting.put(socket, System.nanoTime());
     }
-    gone.forEach(one -> turnAway(one.socket()));
+    turnAwayOldest();
   }
 
   /** Removes a connection whose other side has identified itself, or that is closed. */
   void identified(Socket socket) {
     synchronized (waiting) {
-      for (Iterator<UnidentifiedSocket> all = waiting.descendingIterator(); all.hasNext(); ) {
-        if (all.next().socket().equals(socket)) {
-          all.remove();
-          return;
-        }
-      }
+      waiting.remove(socket);
     }
   }
 
@@ -65,22 +54,24 @@ final class UnidentifiedConnections {
     try {
       while (true) {
         Thread.sleep(LOOK_MILLIS);
-        overdue().forEach(one -> turnAway(one.socket()));
+        turnAwayOldest();
       }
     } catch (InterruptedException e) {
       // Closed while waiting.
     }
   }
 
-  private List<UnidentifiedSocket> overdue() {
-    List<UnidentifiedSocket> overdue = new ArrayList<>();
-    long now = System.nanoTime();
+  /** Closes the connections that are too many or overdue. */
+  private void turnAwayOldest() {
+    List<Socket> gone = new ArrayList<>();
+    long oldestAllowed = System.nanoTime() - LIMIT_NANOS;
     synchronized (waiting) {
-      while (!waiting.isEmpty() && now - waiting.getFirst().since() > LIMIT_NANOS) {
-        overdue.add(waiting.removeFirst());
+      while (waiting.size() > MAX
+          || (!waiting.isEmpty() && waiting.firstEntry().getValue() - oldestAllowed < 0)) {
+        gone.add(waiting.pollFirstEntry().getKey());
       }
     }
-    return overdue;
+    gone.forEach(UnidentifiedConnections::turnAway);
   }
 
   /** Closes a connection. */

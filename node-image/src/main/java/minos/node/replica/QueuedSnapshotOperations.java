@@ -18,8 +18,11 @@ import minos.raft.RaftRules;
 import minos.raft.SnapshotChunk;
 import minos.raft.SnapshotMetadata;
 
-/** Queues the operations on a {@link SnapshotStore}, so that another thread can carry them out. */
-public final class QueuedSnapshotOperations implements SnapshotOperations {
+/**
+ * Queues a {@link Replica}'s operations on a {@link SnapshotStore} for another thread. Each call
+ * returns at once; the replica's thread gets the result later.
+ */
+public final class QueuedSnapshotOperations {
   /**
    * The number of bytes after which a snapshot is fsynced: a larger fsync would delay those of the
    * log on the same disk.
@@ -87,7 +90,10 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
     return String.valueOf(e.getMessage());
   }
 
-  @Override
+  /**
+   * Begins a snapshot of this server's state, and cancels an unfinished one; calls {@link
+   * Replica#continueSnapshot} when the disk is ready for the first piece.
+   */
   public void begin(SnapshotMetadata mark) {
     take(() -> {
       taking = Optional.of(mark);
@@ -97,7 +103,7 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
     });
   }
 
-  @Override
+  /** Writes the next piece; then calls {@link Replica#continueSnapshot}. */
   public void append(byte[] piece) {
     take(() -> {
       store.append(piece);
@@ -110,7 +116,10 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
     });
   }
 
-  @Override
+  /**
+   * Makes the snapshot durable; reports {@link Event.SnapshotTaken}. If it cannot be written, this
+   * or an earlier call reports {@link Event.SnapshotGivenUp}.
+   */
   public void finish() {
     take(() -> {
       SnapshotMetadata mark = store.finish();
@@ -119,12 +128,12 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
     });
   }
 
-  @Override
+  /** Discards an unfinished snapshot. */
   public void abandon() {
     steps.accept(store::abandon);
   }
 
-  @Override
+  /** Reads a chunk and sends it; does nothing if the snapshot no longer exists. */
   public void send(Effect.SendChunk wanted) {
     steps.accept(() -> {
       if (store.newest().isPresent() && store.newest().get().mark().equals(wanted.mark())) {
@@ -148,7 +157,10 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
         wanted.round());
   }
 
-  @Override
+  /**
+   * Stores a chunk; reports {@link Event.ChunkStored}, {@link Event.SnapshotReceived}, or {@link
+   * Event.ChunksLost} if it cannot be written.
+   */
   public void store(Effect.StoreChunk effect) {
     steps.accept(() -> {
       SnapshotMetadata mark = effect.mark();
@@ -171,7 +183,7 @@ public final class QueuedSnapshotOperations implements SnapshotOperations {
         : new Event.ChunkStored(mark.last(), 0);
   }
 
-  @Override
+  /** Loads the state machine of a durable snapshot; then calls {@link Replica#loaded}. */
   public void load(SnapshotMetadata mark) {
     steps.accept(() -> {
       if (store.newest().isPresent() && store.newest().get().mark().equals(mark)) {

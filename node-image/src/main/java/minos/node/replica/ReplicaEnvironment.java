@@ -26,7 +26,7 @@ public interface ReplicaEnvironment {
   /** Removes the whole log, after all earlier writes; it continues after this entry. */
   void resetLog(EntryId at);
 
-  SnapshotOperations snapshots();
+  QueuedSnapshotOperations snapshots();
 
   void roleChanged(Effect.Transition transition);
 

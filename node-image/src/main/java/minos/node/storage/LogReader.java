@@ -52,15 +52,11 @@ final class LogReader {
         readOne(number, LogSegments.name(number), names);
       }
       checkNothingIsMissing(names);
-      return outcome(Optional.empty());
+      return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.empty());
     } catch (LogCorruptedException e) {
       replay.forgetBatch();
-      return outcome(Optional.of(e));
+      return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.of(e));
     }
-  }
-
-  private Outcome outcome(Optional<LogCorruptedException> damage) {
-    return new Outcome(replay, headers, goodEnd, dirtyEnd, damage);
   }
 
   private void readOne(long number, String name, SortedMap<Long, String> names) throws IOException {

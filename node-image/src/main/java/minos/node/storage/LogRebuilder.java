@@ -2,7 +2,9 @@ package minos.node.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Payload;
@@ -11,7 +13,7 @@ import minos.raft.Payload;
 final class LogRebuilder {
   private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
-  private final SegmentTruncations cuts = new SegmentTruncations();
+  private final NavigableMap<Long, Long> cuts = new TreeMap<>();
   private long segment;
   private long batches;
   private int chain;
@@ -38,17 +40,12 @@ final class LogRebuilder {
 
   /** Why a segment cannot follow the last one; empty if it can. */
   Optional<String> objection(SegmentHeader next) {
-    return next.batches() == batches && next.chain() == chain && next.base().equals(last())
-        ? Optional.empty()
-        : Optional.of(
-            "this segment continues after batch "
-                + next.batches()
-                + " and entry "
-                + next.base()
-                + ", but the segment before ends with batch "
-                + batches
-                + " and entry "
-                + last());
+    if (next.batches() == batches && next.chain() == chain && next.base().equals(last())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "this segment continues after batch %s and entry %s, but the segment before ends with batch %s and entry %s"
+            .formatted(next.batches(), next.base(), batches, last()));
   }
 
   /** The checksum of the last record, which the checksum of the next one includes. */
@@ -114,7 +111,7 @@ final class LogRebuilder {
     }
     if (cutFrom != Long.MAX_VALUE) {
       entries.subList(position(cutFrom), entries.size()).clear();
-      cuts.add(segment, cutFrom);
+      cuts.merge(segment, cutFrom, Math::min);
     }
     entries.addAll(appended);
     batches = number;
@@ -152,8 +149,8 @@ final class LogRebuilder {
     return entries;
   }
 
-  /** The truncations of the log that the segments contain. */
-  SegmentTruncations cuts() {
+  /** The lowest index that each segment truncates, by the number of the segment. */
+  NavigableMap<Long, Long> cuts() {
     return cuts;
   }
 

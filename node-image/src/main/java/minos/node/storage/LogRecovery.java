@@ -8,30 +8,15 @@ import java.util.function.Consumer;
 import minos.disk.Disk;
 import minos.raft.EntryId;
 import minos.raft.NodeId;
-import minos.raft.StorageRules;
 
 /**
  * Reads the log when a server starts, and repairs it: removes an unfinished write, and moves a
  * damaged part to other files.
  */
-final class LogRecovery {
+record LogRecovery(
+    Disk disk, DurableLog.Settings settings, Consumer<String> notice, LogSegments segments) {
   /** Name of the log's only file before version 0.2. */
   private static final String OLD_FILE = "raft.log";
-
-  private final Disk disk;
-  private final DurableLog.Settings settings;
-  private final StorageRules rules;
-  private final Consumer<String> notice;
-  private final LogSegments segments;
-
-  LogRecovery(
-      Disk disk, DurableLog.Settings settings, Consumer<String> notice, LogSegments segments) {
-    this.disk = disk;
-    this.settings = settings;
-    this.rules = settings.rules();
-    this.notice = notice;
-    this.segments = segments;
-  }
 
   /**
    * The recovered log.
@@ -139,10 +124,10 @@ final class LogRecovery {
   }
 
   private Found read(TermAndVoteFile ballots, SortedMap<Long, String> names) throws IOException {
-    LogReader.Outcome read = new LogReader(disk, ballots.latest(), rules).read(names);
+    LogReader.Outcome read = new LogReader(disk, ballots.latest(), settings.rules()).read(names);
     DamagedLogQuarantine damaged = new DamagedLogQuarantine(disk, ballots);
     if (read.damage().isPresent()) {
-      if (rules.endsBeforeBadRecord(true)) {
+      if (settings.rules().endsBeforeBadRecord(true)) {
         ignore(read, names, damaged);
       } else {
         putAside(read, names, ballots, damaged);
@@ -204,7 +189,7 @@ final class LogRecovery {
     notice.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
             .formatted(name, read.goodEnd(), read.dirtyEnd()));
-    if (rules.clearsTornWrites()) {
+    if (settings.rules().clearsTornWrites()) {
       damaged.clear(name, read.goodEnd(), read.dirtyEnd());
     }
   }

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import minos.raft.EntryId;
 
 /**
@@ -15,7 +16,10 @@ final class SegmentManifest {
   private final Deque<SegmentHeader> headers;
 
   private final LogTerms terms;
-  private final SegmentTruncations cuts;
+
+  /** The lowest index that each segment truncates, by the number of the segment. */
+  private final NavigableMap<Long, Long> cuts;
+
   private long batches;
 
   /**
@@ -60,7 +64,7 @@ final class SegmentManifest {
       case NO_OP, COMMAND, MEMBERSHIP -> terms.append(record.index(), record.term());
       case CUT -> {
         terms.truncateFrom(record.index());
-        cuts.add(newest().number(), record.index());
+        cuts.merge(newest().number(), record.index(), Math::min);
       }
       case BATCH_END -> batches++;
       case NOTHING -> {}
@@ -92,7 +96,7 @@ final class SegmentManifest {
   List<SegmentHeader> forgetCoveredBy(EntryId upTo) {
     long first =
         headers.stream()
-            .filter(each -> each.base().index() <= upTo.index() && cuts.leaveBaseOf(each))
+            .filter(each -> each.base().index() <= upTo.index() && mayBeFirst(each))
             .mapToLong(SegmentHeader::number)
             .reduce(headers.getFirst().number(), (before, last) -> last);
     return forgetBefore(first);
@@ -113,7 +117,13 @@ final class SegmentManifest {
     while (headers.getFirst().number() < first) {
       forgotten.add(headers.removeFirst());
     }
-    cuts.forgetBefore(first);
+    cuts.headMap(first).clear();
     return forgotten;
+  }
+
+  /** A log can begin with a segment only if no later record truncates the entry before it. */
+  private boolean mayBeFirst(SegmentHeader segment) {
+    long base = segment.base().index();
+    return cuts.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);
   }
 }

@@ -1,5 +1,6 @@
 package minos.node.storage;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Consumer;
 import minos.disk.Disk;
@@ -11,7 +12,7 @@ import minos.raft.RecoveredState;
  * @param durable what they held when they were opened
  */
 public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredState durable)
-    implements AutoCloseable {
+    implements Closeable {
 
   /**
    * Opens log and snapshots, and creates them if there are none.
@@ -23,7 +24,7 @@ public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredSt
       throws IOException {
     DurableLog log = DurableLog.open(disk, settings, notice);
     try {
-      return new StorageRecovery(disk, settings, notice, log).memory();
+      return new StorageRecovery(disk, settings, notice, log, log.recovered()).memory();
     } catch (IOException e) {
       log.close();
       throw e;

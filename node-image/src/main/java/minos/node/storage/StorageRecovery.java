@@ -14,25 +14,16 @@ import minos.raft.SnapshotMetadata;
  * them if they do not. Removes a log that a received snapshot has replaced, if power failed before
  * that was done. Renames a damaged snapshot; if the log does not hold all that it covered,
  * acknowledged entries may be lost, see {@link minos.raft.StorageRules#mayVoteWith}.
+ *
+ * @param log just opened
+ * @param found what it held
  */
-final class StorageRecovery {
-  private final Disk disk;
-  private final DurableLog.Settings settings;
-  private final Consumer<String> notice;
-  private final DurableLog log;
-  private final RecoveredState found;
-
-  /**
-   * @param log just opened
-   */
-  StorageRecovery(
-      Disk disk, DurableLog.Settings settings, Consumer<String> notice, DurableLog log) {
-    this.disk = disk;
-    this.settings = settings;
-    this.notice = notice;
-    this.log = log;
-    this.found = log.recovered();
-  }
+record StorageRecovery(
+    Disk disk,
+    DurableLog.Settings settings,
+    Consumer<String> notice,
+    DurableLog log,
+    RecoveredState found) {
 
   ServerStorage memory() throws IOException {
     try {

@@ -44,7 +44,8 @@ class ServerOptionsTest {
             Optional.empty(),
             new RaftOptions(
                 RaftTimeouts.USUAL, List.of(), Optional.empty(), OptionalDouble.empty()),
-            LogAndSecurityOptions.PLAIN,
+            new LogAndSecurityOptions(
+                Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false),
             new ServerOptions.Peers(
                 Map.of(
                     new NodeId("n1"), new HostPort("a", 1), new NodeId("n2"), new HostPort("b", 2)),

@@ -159,7 +159,8 @@ final class ShellCommand implements Callable<Integer> {
       throw new BadArguments("--tls-cert, --tls-key and --tls-ca must be given together");
     }
     try {
-      return new LogAndSecurityOptions(Optional.empty(), tls, Optional.ofNullable(token), List.of())
+      return new LogAndSecurityOptions(
+              Optional.empty(), tls, Optional.ofNullable(token), List.of(), false)
           .credentials();
     } catch (IOException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));

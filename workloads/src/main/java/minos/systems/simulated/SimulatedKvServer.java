@@ -14,7 +14,6 @@ import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.Replica;
 import minos.node.replica.ReplicaEnvironment;
 import minos.node.replica.ReplicaListener;
-import minos.node.replica.SnapshotOperations;
 import minos.node.storage.DurableLog;
 import minos.node.storage.IdentityFile;
 import minos.node.storage.ServerStorage;
@@ -253,7 +252,7 @@ public final class SimulatedKvServer implements SimProgram {
     }
 
     @Override
-    public SnapshotOperations snapshots() {
+    public QueuedSnapshotOperations snapshots() {
       return snapshots;
     }
 
