@@ -31,11 +31,6 @@ public final class StoredCounter implements StoredObject {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.COUNTER;
-  }
-
-  @Override
   public void encode(Encoder to) {
     to.varint(sum);
   }

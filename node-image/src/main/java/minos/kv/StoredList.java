@@ -28,11 +28,6 @@ public final class StoredList implements StoredCollection {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.LIST;
-  }
-
-  @Override
   public StringCollection texts() {
     return elements;
   }

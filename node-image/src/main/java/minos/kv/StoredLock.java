@@ -62,11 +62,6 @@ public final class StoredLock implements StoredObject {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.LOCK;
-  }
-
-  @Override
   public void encode(Encoder to) {
     to.optionalText(owner).varint(token);
   }

@@ -5,7 +5,16 @@ import minos.bytes.Encoder;
 /** An object of the key-value store. */
 sealed interface StoredObject permits StoredRegister, StoredCounter, StoredCollection, StoredLock {
 
-  ObjectKind kind();
+  default ObjectKind kind() {
+    return switch (this) {
+      case StoredRegister register -> ObjectKind.REGISTER;
+      case StoredCounter counter -> ObjectKind.COUNTER;
+      case StoredSet set -> ObjectKind.SET;
+      case StoredList list -> ObjectKind.LIST;
+      case StoredQueue queue -> ObjectKind.QUEUE;
+      case StoredLock lock -> ObjectKind.LOCK;
+    };
+  }
 
   /** Writes the whole state: objects of one kind give equal bytes exactly if they are equal. */
   void encode(Encoder to);

@@ -91,11 +91,6 @@ public final class StoredQueue implements StoredCollection {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.QUEUE;
-  }
-
-  @Override
   public void encodeHead(Encoder to) {
     to.varint(id);
   }

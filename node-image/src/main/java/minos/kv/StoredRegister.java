@@ -57,11 +57,6 @@ public final class StoredRegister implements StoredObject {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.REGISTER;
-  }
-
-  @Override
   public void encode(Encoder to) {
     to.optionalText(value());
   }

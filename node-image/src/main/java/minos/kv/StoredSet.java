@@ -43,11 +43,6 @@ public final class StoredSet implements StoredCollection {
   }
 
   @Override
-  public ObjectKind kind() {
-    return ObjectKind.SET;
-  }
-
-  @Override
   public StringCollection texts() {
     return elements;
   }

@@ -11,7 +11,7 @@ import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.client.ClusterAdminRequest;
 import minos.client.ClusterView;
-import minos.node.net.ConnectionAcceptor;
+import minos.node.net.ConnectedClients;
 import minos.node.replica.Replica;
 import minos.raft.NodeId;
 import minos.raft.Role;
@@ -23,7 +23,7 @@ import minos.raft.Role;
  *
  * @param log takes the result of the transfer
  */
-record GracefulShutdown(ReplicaLoop loop, ConnectionAcceptor listener, Consumer<String> log) {
+record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<String> log) {
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LOOK_MILLIS = 5;
 
@@ -50,7 +50,7 @@ record GracefulShutdown(ReplicaLoop loop, ConnectionAcceptor listener, Consumer<
    */
   private boolean isOver() throws InterruptedException {
     Optional<Integer> pending = ask((replica, answer) -> answer.accept(replica.pendingRequests()));
-    return pending.isEmpty() || (pending.get() == 0 && listener.isDrained());
+    return pending.isEmpty() || (pending.get() == 0 && clients.haveTheirAnswers());
   }
 
   private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> answer) {

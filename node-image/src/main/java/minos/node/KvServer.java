@@ -139,7 +139,8 @@ public final class KvServer implements AutoCloseable {
             network,
             log);
     this.report =
-        new StatusReport(options, loop, peers, recorder.counters(), network.traffic(), listener);
+        new StatusReport(
+            options, loop, peers, recorder.counters(), network.traffic(), listener.clients());
   }
 
   private void fail(Throwable why, Consumer<Throwable> fatal) {
@@ -237,7 +238,7 @@ public final class KvServer implements AutoCloseable {
   public void close() throws IOException {
     shuttingDown = true;
     stop(() -> {
-      new GracefulShutdown(loop, listener, log).await();
+      new GracefulShutdown(loop, listener.clients(), log).await();
       loop.close();
       recorder.record(Kind.STOPPED, Map.of());
     });

@@ -15,7 +15,7 @@ import minos.node.admin.PrometheusText;
 import minos.node.admin.ServerCounters;
 import minos.node.config.ServerOptions;
 import minos.node.json.JsonFormatter;
-import minos.node.net.ConnectionAcceptor;
+import minos.node.net.ConnectedClients;
 import minos.node.net.OutboundPeerLink;
 import minos.node.net.PeerLinks;
 import minos.node.replica.Replica;
@@ -33,7 +33,7 @@ record StatusReport(
     PeerLinks peers,
     ServerCounters counters,
     TrafficCounters traffic,
-    ConnectionAcceptor listener) {
+    ConnectedClients clients) {
   /**
    * The status as JSON.
    *
@@ -134,11 +134,11 @@ record StatusReport(
                 "peer_frames_dropped_total",
                 "Messages to peers dropped because a queue was full.",
                 dropped)
-            .gauge("clients_connected", "Connected clients.", listener.clients())
+            .gauge("clients_connected", "Connected clients.", clients.count())
             .gauge(
                 "client_bytes",
                 "Memory used by requests and responses of clients.",
-                listener.clientBytes())
+                clients.heldBytes())
             .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.sent().sum())
             .counter(
                 "received_bytes_total",

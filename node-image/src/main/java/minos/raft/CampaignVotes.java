@@ -3,8 +3,18 @@ package minos.raft;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The votes that other servers cast in one Pre-Vote or one election. */
-final class CampaignVotes {
+/**
+ * The votes that other servers cast in one Pre-Vote or one election.
+ *
+ * @param term current term of the server: the old one in a Pre-Vote, the new one in an election
+ * @param incarnations of the servers that have voted so far
+ */
+record CampaignVotes(
+    Phase phase,
+    long term,
+    RaftRules rules,
+    SortedMap<NodeId, Integer> votes,
+    SortedMap<NodeId, Long> incarnations) {
   /**
    * The phase of a campaign: Pre-Vote asks whether an election could be won (dissertation §9.6);
    * the election asks for votes.
@@ -14,19 +24,8 @@ final class CampaignVotes {
     ELECTION
   }
 
-  private final Phase phase;
-  private final long term;
-  private final RaftRules rules;
-  private final SortedMap<NodeId, Integer> votes = new TreeMap<>();
-  private final SortedMap<NodeId, Long> incarnations = new TreeMap<>();
-
-  /**
-   * @param term current term of the server: the old one in a Pre-Vote, the new one in an election
-   */
   CampaignVotes(Phase phase, long term, RaftRules rules) {
-    this.phase = phase;
-    this.term = term;
-    this.rules = rules;
+    this(phase, term, rules, new TreeMap<>(), new TreeMap<>());
   }
 
   boolean is(Phase asked, long inTerm) {
@@ -41,11 +40,6 @@ final class CampaignVotes {
     if (rules.countsVote(votes.containsKey(voter))) {
       votes.merge(voter, 1, Integer::sum);
     }
-  }
-
-  /** The incarnations of the servers that have voted so far. */
-  SortedMap<NodeId, Long> incarnations() {
-    return incarnations;
   }
 
   /** How many votes of one server count: at most one. */

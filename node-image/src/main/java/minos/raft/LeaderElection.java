@@ -155,12 +155,9 @@ final class LeaderElection {
 
   /** Records the incarnations of the servers that elected this leader. */
   void recordVoterIncarnations(LeaderState leadership) {
-    current(Phase.ELECTION)
-        .ifPresent(election ->
-            election
-                .incarnations()
-                .forEach((voter, incarnation) ->
-                    leadership.progressOf(voter).ifPresent(f -> f.incarnationKnown(incarnation))));
+    for (var voter : current(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
+      leadership.progressOf(voter.getKey()).ifPresent(f -> f.incarnationKnown(voter.getValue()));
+    }
   }
 
   private Optional<CampaignVotes> current(Phase phase) {

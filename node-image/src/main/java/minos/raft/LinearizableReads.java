@@ -1,5 +1,7 @@
 package minos.raft;
 
+import java.util.function.ToLongFunction;
+
 /**
  * Answers reads without writing to the log (§8, dissertation §6.4). The leader notes its commit
  * index, confirms with a round of heartbeats that it still leads, and answers once its state
@@ -91,15 +93,9 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
   private void extendLease(LeaderState leadership) {
     if (leadership.lease().isWanted()) {
       long newest = leadership.reads().round();
-      leadership
-          .lease()
-          .confirms(
-              server
-                  .quorum()
-                  .highestReached(
-                      1,
-                      id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest)),
-              server.nowNanos());
+      ToLongFunction<NodeId> round =
+          id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest);
+      leadership.lease().confirms(server.quorum().highestReached(1, round), server.nowNanos());
     }
   }
 }

@@ -175,20 +175,14 @@ final class LogReplication {
 
   /** Sends entries in the new term after this leader was deposed; only flawed rules allow it. */
   void sendInNewTerm(LeaderState ended) {
-    ended
-        .followers()
-        .forEach((peer, progress) -> {
-          long agreed = Math.min(progress.match(), server.log().lastIndex());
-          List<Entry> entries =
-              server.log().from(agreed + 1, server.config().batching().maxBytes());
-          EntryId previous = server.log().idAt(agreed);
-          server.emit(
-              new Effect.Send(
-                  peer,
-                  new Message.AppendRequest(
-                      server.term(), previous, entries, server.commitIndex(), 0),
-                  0));
-        });
+    for (Map.Entry<NodeId, FollowerProgress> follower : ended.followers().entrySet()) {
+      long agreed = Math.min(follower.getValue().match(), server.log().lastIndex());
+      List<Entry> entries = server.log().from(agreed + 1, server.config().batching().maxBytes());
+      EntryId previous = server.log().idAt(agreed);
+      Message request =
+          new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), 0);
+      server.emit(new Effect.Send(follower.getKey(), request, 0));
+    }
   }
 
   void onTick(LeaderState leadership) {

@@ -87,11 +87,6 @@ public record RaftConfig(
     return incarnation != Member.UNKNOWN;
   }
 
-  /** A copy with this incarnation. */
-  public RaftConfig as(long drawn) {
-    return new RaftConfig(self, drawn, initial, timeouts, batching, seed, leaseDrift, compaction);
-  }
-
   /** A copy with leases, for clocks whose speeds differ by at most this much. */
   public RaftConfig withLeases(double drift) {
     return with(batching, OptionalDouble.of(drift), compaction);

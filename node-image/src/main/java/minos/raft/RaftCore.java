@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * This class only dispatches each event to the part of the protocol that handles it: {@link
  * LeaderElection}, {@link LogReplication}, {@link AppendEntriesHandler}, {@link
  * CommitIndexUpdater}, {@link LinearizableReads}, {@link LogCompaction}, {@link SnapshotTransfer},
- * {@link Reconfiguration}, {@link LeadershipTransfer}; client requests go to {@link
- * RequestDispatcher}.
+ * {@link Reconfiguration}, {@link LeadershipTransfer}. A leader handles the requests of clients and
+ * operators; other servers hold or reject them.
  *
  * <p>The core's only clock is {@link Event.Tick}: send one before other events if time has passed.
  */
@@ -26,7 +26,7 @@ public final class RaftCore {
   private final RequestsAwaitingLeader awaitingLeader;
   private final Reconfiguration reconfiguration;
   private final LeadershipTransfer transfers;
-  private final RequestDispatcher requests;
+
   private final FullDiskHandling fullDisk;
   private final NonMemberFilter nonMembers;
 
@@ -48,9 +48,6 @@ public final class RaftCore {
     fullDisk = new FullDiskHandling(server, transfers);
     nonMembers = new NonMemberFilter(server, rules);
     reconfiguration = new Reconfiguration(server, rules, replication, transfers);
-    requests =
-        new RequestDispatcher(
-            server, replication, reads, reconfiguration, transfers, awaitingLeader);
   }
 
   /**
@@ -129,13 +126,53 @@ public final class RaftCore {
       case Event.SnapshotReceived(SnapshotMetadata mark, long bytes) ->
           snapshots.onReceived(mark, bytes);
       case Event.SpaceChanged(DiskSpace space) -> fullDisk.onChange(space);
-      case Event.Proposed(long request, Payload command) -> requests.propose(request, command);
-      case Event.ReadRequested(long request, boolean anywhere) -> requests.read(request, anywhere);
+      case Event.Proposed(long request, Payload command) -> propose(request, command);
+      case Event.ReadRequested(long request, boolean anywhere) -> read(request, anywhere);
       case Event.MembershipProposed(long request, MembershipChange change) ->
-          requests.change(request, change);
+          change(request, change);
       case Event.TransferRequested(long request, Optional<NodeId> target) ->
-          requests.transfer(request, target);
+          transfer(request, target);
     }
+  }
+
+  private void propose(long request, Payload command) {
+    leaderStateUnlessTransferring()
+        .ifPresentOrElse(
+            leadership -> replication.propose(leadership, request, command),
+            () -> awaitingLeader.propose(request, command));
+  }
+
+  private void read(long request, boolean anywhere) {
+    if (server.leaderState().isPresent()) {
+      server.leaderState().get().reads().add(new PendingReads.Reader.Own(request));
+    } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
+      awaitingLeader.read(request, anywhere);
+    } else {
+      reads.serveHere(request);
+    }
+  }
+
+  private void change(long request, MembershipChange change) {
+    leaderStateUnlessTransferring()
+        .ifPresentOrElse(
+            leadership -> reconfiguration.propose(leadership, request, change),
+            () -> reject(request));
+  }
+
+  private void transfer(long request, Optional<NodeId> target) {
+    server
+        .leaderState()
+        .ifPresentOrElse(
+            leadership -> transfers.request(leadership, request, target), () -> reject(request));
+  }
+
+  /** During a transfer, a leader takes no request that needs a log entry (dissertation §3.10). */
+  private Optional<LeaderState> leaderStateUnlessTransferring() {
+    return server.leaderState().filter(leadership -> !transfers.isInProgress());
+  }
+
+  private void reject(long request) {
+    server.emit(new Effect.Reject(request, server.leader()));
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.wire;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -14,7 +15,7 @@ public final class Outbox {
   private final Condition filled = lock.newCondition();
   private final ArrayDeque<Frame> frames = new ArrayDeque<>();
   private long bytes;
-  private long dropped;
+  private final AtomicLong dropped = new AtomicLong();
 
   /**
    * @param maxBytes approximate limit, by {@link FrameSizeEstimate}; a single frame may exceed it
@@ -48,7 +49,7 @@ public final class Outbox {
     try {
       while (isFull()) {
         bytes -= FrameSizeEstimate.bytes(frames.removeFirst());
-        dropped++;
+        dropped.incrementAndGet();
       }
       put(frame);
     } finally {
@@ -102,12 +103,7 @@ public final class Outbox {
 
   /** The number of frames that were dropped because the queue was full. */
   public long dropped() {
-    lock.lock();
-    try {
-      return dropped;
-    } finally {
-      lock.unlock();
-    }
+    return dropped.get();
   }
 
   public int size() {

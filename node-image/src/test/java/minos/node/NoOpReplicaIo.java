@@ -2,6 +2,7 @@ package minos.node;
 
 import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.ReplicaEnvironment;
+import minos.node.replica.ReplicaListener;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Message;
@@ -28,4 +29,9 @@ public class NoOpReplicaIo implements ReplicaEnvironment {
 
   @Override
   public void roleChanged(Effect.Transition transition) {}
+
+  @Override
+  public ReplicaListener listener() {
+    return new ReplicaListener() {};
+  }
 }

@@ -22,7 +22,8 @@ class ClusterFormationTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 
   private static ScriptedCluster newborn(int servers) {
-    return new ScriptedCluster(servers, RaftRules.OF_THE_PAPER, config -> config.as(77));
+    return new ScriptedCluster(
+        servers, RaftRules.OF_THE_PAPER, config -> SingleServer.withIncarnation(config, 77));
   }
 
   /** n1 leads; its entry "x" is committed, and n4 and n5 have nothing yet. */

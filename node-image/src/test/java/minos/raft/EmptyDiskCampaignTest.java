@@ -19,7 +19,9 @@ class EmptyDiskCampaignTest {
 
   private static SingleServer server(RecoveredState durable) {
     return new SingleServer(
-        durable, RaftRules.OF_THE_PAPER, SingleServer.config(ANNA, BERT).as(DRAWN));
+        durable,
+        RaftRules.OF_THE_PAPER,
+        SingleServer.withIncarnation(SingleServer.config(ANNA, BERT), DRAWN));
   }
 
   private static SingleServer newborn() {

@@ -150,4 +150,17 @@ final class SingleServer {
   void forgetEffects() {
     effects.clear();
   }
+
+  /** A copy of the settings with this incarnation. */
+  static RaftConfig withIncarnation(RaftConfig config, long drawn) {
+    return new RaftConfig(
+        config.self(),
+        drawn,
+        config.initial(),
+        config.timeouts(),
+        config.batching(),
+        config.seed(),
+        config.leaseDrift(),
+        config.compaction());
+  }
 }

@@ -67,13 +67,7 @@ public final class JsonReader {
 
   private Map<String, Located> object(int depth) {
     Map<String, Located> members = new LinkedHashMap<>();
-    position++;
-    skipWhitespace();
-    if (peek() == '}') {
-      position++;
-      return members;
-    }
-    while (true) {
+    for (boolean more = hasFirstElement('}'); more; more = hasNextElement('}')) {
       skipWhitespace();
       int start = position;
       String key = string();
@@ -85,24 +79,23 @@ public final class JsonReader {
         throw new IllegalArgumentException(
             "%s:%d:%d: key \"%s\" occurs twice".formatted(name, line(), column, key));
       }
-      if (!hasNextElement('}')) {
-        return members;
-      }
     }
+    return members;
   }
 
   private List<Located> array(int depth) {
     List<Located> elements = new ArrayList<>();
+    for (boolean more = hasFirstElement(']'); more; more = hasNextElement(']')) {
+      elements.add(value(depth + 1));
+    }
+    return elements;
+  }
+
+  /** Consumes the opening bracket, and the end character if no element is before it. */
+  private boolean hasFirstElement(char end) {
     position++;
     skipWhitespace();
-    if (peek() == ']') {
-      position++;
-      return elements;
-    }
-    do {
-      elements.add(value(depth + 1));
-    } while (hasNextElement(']'));
-    return elements;
+    return peek() != end || hasNextElement(end);
   }
 
   /** Consumes a comma or the end character, and returns whether it was a comma. */

@@ -29,21 +29,7 @@ public final class MaelstromProcess {
 
   private static final int BATCH_BYTES = 64 << 10;
 
-  private final InMemoryServerOptions options;
-  private final RaftRules rules;
-  private final PrintStream out;
-  private final Consumer<String> log;
-
-  /** The lines of the input; an empty element marks its end. */
-  private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
-
-  private MaelstromProcess(
-      InMemoryServerOptions options, RaftRules rules, PrintStream out, Consumer<String> log) {
-    this.options = options;
-    this.rules = rules;
-    this.out = out;
-    this.log = log;
-  }
+  private MaelstromProcess() {}
 
   /**
    * @throws IllegalArgumentException with one line for the user
@@ -69,15 +55,17 @@ public final class MaelstromProcess {
       PrintStream out,
       Consumer<String> log)
       throws InterruptedException {
-    MaelstromProcess process = new MaelstromProcess(options, rules, out, log);
-    Thread.ofPlatform().daemon().name("input").start(() -> process.read(in));
-    Optional<String> first = process.lines.take();
+    // An empty element marks the end of the input.
+    BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+    Thread.ofPlatform().daemon().name("input").start(() -> read(in, lines, log));
+    Optional<String> first = lines.take();
     if (first.isPresent()) {
-      process.serve(process.begin(JsonFields.of(first.get())));
+      serve(begin(JsonFields.of(first.get()), options, rules, out), lines, log);
     }
   }
 
-  private void read(InputStream in) {
+  private static void read(
+      InputStream in, BlockingQueue<Optional<String>> lines, Consumer<String> log) {
     try (BufferedReader reader =
         new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
@@ -90,7 +78,8 @@ public final class MaelstromProcess {
   }
 
   /** Handles Maelstrom's first message, which names this node and the others. */
-  private MaelstromNode begin(JsonFields message) {
+  private static MaelstromNode begin(
+      JsonFields message, InMemoryServerOptions options, RaftRules rules, PrintStream out) {
     JsonFields init = message.object("body");
     NodeId self = new NodeId(init.text("node_id"));
     List<NodeId> servers = init.texts("node_ids").stream().map(NodeId::new).toList();
@@ -102,7 +91,9 @@ public final class MaelstromProcess {
     return node;
   }
 
-  private void serve(MaelstromNode node) throws InterruptedException {
+  private static void serve(
+      MaelstromNode node, BlockingQueue<Optional<String>> lines, Consumer<String> log)
+      throws InterruptedException {
     while (true) {
       Optional<String> line =
           lines.poll(node.nextDeadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -110,17 +101,13 @@ public final class MaelstromProcess {
       if (line != null && line.isEmpty()) {
         return;
       }
-      if (line != null) {
-        receive(node, line.get());
+      try {
+        if (line != null) {
+          node.receive(JsonFields.of(line.get()));
+        }
+      } catch (IllegalArgumentException e) {
+        log.accept("ignored an invalid message: " + e.getMessage());
       }
-    }
-  }
-
-  private void receive(MaelstromNode node, String line) {
-    try {
-      node.receive(JsonFields.of(line));
-    } catch (IllegalArgumentException e) {
-      log.accept("ignored an invalid message: " + e.getMessage());
     }
   }
 }

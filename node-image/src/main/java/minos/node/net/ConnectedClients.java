@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * If the connections run out, the client that was idle for longest is disconnected; if the memory
  * runs out, the one that uses most.
  */
-final class ConnectedClients {
+public final class ConnectedClients {
   /**
    * The maximum memory for long frames that are being received and responses that are being sent.
    */
@@ -66,16 +66,17 @@ final class ConnectedClients {
     }
   }
 
-  int count() {
+  public int count() {
     return connected.size();
   }
 
-  long heldBytes() {
+  /** The memory that requests and responses of clients use. */
+  public long heldBytes() {
     return held.get();
   }
 
   /** Whether all responses so far have been passed to the kernel. */
-  boolean haveTheirAnswers() {
+  public boolean haveTheirAnswers() {
     return connected.stream().allMatch(client -> client.held() == 0);
   }
 

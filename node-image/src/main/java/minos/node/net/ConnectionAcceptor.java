@@ -72,14 +72,9 @@ public final class ConnectionAcceptor {
     thread.start();
   }
 
-  /** The number of connected clients. */
-  public int clients() {
-    return clients.count();
-  }
-
-  /** The memory that requests and responses of clients use. */
-  public long clientBytes() {
-    return clients.heldBytes();
+  /** The clients that are connected. */
+  public ConnectedClients clients() {
+    return clients;
   }
 
   /** Accepts no new connections; existing ones continue. */
@@ -88,11 +83,6 @@ public final class ConnectionAcceptor {
     socket.close();
     thread.join();
     unidentified.close();
-  }
-
-  /** Whether all responses have been passed to the kernel. */
-  public boolean isDrained() {
-    return clients.haveTheirAnswers();
   }
 
   public void close() throws IOException, InterruptedException {

@@ -84,23 +84,16 @@ public final class PeerLinks {
 
   /** Opens links to the members, and closes all others. */
   public void membershipChanged(Membership membership) {
-    membership
-        .members()
-        .forEach((id, member) -> {
-          learn(id, member);
-          if (!id.equals(self.id()) && !links.containsKey(id)) {
-            OutboundPeerLink opened = open(id);
-            if (opened == null) {
-              log.accept("the address of " + id + " is unknown; add it to --peers");
-            }
-          }
-        });
+    for (Map.Entry<NodeId, Member> member : membership.members().entrySet()) {
+      NodeId id = member.getKey();
+      learn(id, member.getValue());
+      if (!id.equals(self.id()) && !links.containsKey(id) && open(id) == null) {
+        log.accept("the address of " + id + " is unknown; add it to --peers");
+      }
+    }
     for (NodeId linked : List.copyOf(links.keySet())) {
       if (!membership.members().containsKey(linked)) {
-        OutboundPeerLink gone = links.remove(linked);
-        if (gone != null) {
-          gone.end();
-        }
+        Optional.ofNullable(links.remove(linked)).ifPresent(OutboundPeerLink::end);
       }
     }
   }

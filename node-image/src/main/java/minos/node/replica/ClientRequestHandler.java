@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.client.ClusterAdminRequest;
@@ -130,12 +131,11 @@ final class ClientRequestHandler {
     pending.answer(number, asked -> asked.answered(reply, rules));
   }
 
-  void reject(long number, Optional<NodeId> leader) {
-    pending.answer(number, asked -> new ClientResponse.Rejected(asked.request().id(), leader));
-  }
-
-  void refuseForWantOfSpace(long number) {
-    pending.answer(number, asked -> new ClientResponse.NoSpace(asked.request().id()));
+  /**
+   * @param response is given the number that the client chose
+   */
+  void answer(long number, LongFunction<ClientResponse> response) {
+    pending.answer(number, asked -> response.apply(asked.request().id()));
   }
 
   /** Reports to the client that the outcome of the request is unknown. */
@@ -143,14 +143,10 @@ final class ClientRequestHandler {
     pending.answer(number, asked -> asked.abandoned(leader, rules));
   }
 
-  void decline(long number, String why) {
-    pending.answer(number, asked -> new ClientResponse.Declined(asked.request().id(), why));
-  }
-
   /** Answers an operator whose request was carried out, with the cluster's current state. */
   void confirm(long number) {
     RaftCore.Status now = core.status();
     ClusterView cluster = new ClusterView(now.leader(), now.term(), now.membership());
-    pending.answer(number, asked -> new ClientResponse.Administered(asked.request().id(), cluster));
+    answer(number, id -> new ClientResponse.Administered(id, cluster));
   }
 }

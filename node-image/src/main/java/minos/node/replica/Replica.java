@@ -253,11 +253,13 @@ public final class Replica {
       case Effect.Compact compact -> environment.compact(compact.upTo());
       case Effect.ResetLog reset -> environment.resetLog(reset.at());
       case Effect.ServeRead read -> requests.read(read, isMachineFree());
-      case Effect.Reject(long number, Optional<NodeId> leader) -> requests.reject(number, leader);
-      case Effect.NoSpace(long number) -> requests.refuseForWantOfSpace(number);
+      case Effect.Reject(long number, Optional<NodeId> leader) ->
+          requests.answer(number, id -> new ClientResponse.Rejected(id, leader));
+      case Effect.NoSpace(long number) -> requests.answer(number, ClientResponse.NoSpace::new);
       case Effect.Abandon(long number, Optional<NodeId> leader) -> requests.abandon(number, leader);
       case Effect.Confirm(long number) -> requests.confirm(number);
-      case Effect.Decline(long number, String why) -> requests.decline(number, why);
+      case Effect.Decline(long number, String why) ->
+          requests.answer(number, id -> new ClientResponse.Declined(id, why));
       case Effect.MembershipChanged(Membership membership) ->
           environment.membershipChanged(membership);
       case Effect.Transition transition -> environment.roleChanged(transition);

@@ -31,9 +31,7 @@ public interface ReplicaEnvironment {
   void roleChanged(Effect.Transition transition);
 
   /** Returns the listener for this replica's events; the replica calls this method only once. */
-  default ReplicaListener listener() {
-    return ReplicaListener.NOBODY;
-  }
+  ReplicaListener listener();
 
   /** The factor by which sessions expire faster than in real time; for tests. */
   default int pace() {

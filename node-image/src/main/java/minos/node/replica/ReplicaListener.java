@@ -12,8 +12,6 @@ import minos.raft.Event;
  * Is notified of the events inside a {@link Replica}, for event logs and metrics. Must not block.
  */
 public interface ReplicaListener {
-  /** A listener that ignores all calls. */
-  ReplicaListener NOBODY = new ReplicaListener() {};
 
   /** Called before an event is passed to the core. */
   default void beforeEvent(Event event) {}
