@@ -1,21 +1,14 @@
 package minos.raft;
 
+import java.util.function.ToLongFunction;
+
 /**
  * Answers reads without writing to the log (§8, dissertation §6.4). The leader notes its commit
  * index, confirms with a round of heartbeats that it still leads, and answers once its state
  * machine has reached that index. Rounds are numbered, so a late answer to an older heartbeat
  * confirms no newer read. With {@link LeaderLease}s no round is needed.
  */
-final class LinearizableReads {
-  private final ServerState server;
-  private final RaftRules rules;
-  private final LogReplication replication;
-
-  LinearizableReads(ServerState server, LogReplication replication) {
-    this.server = server;
-    this.rules = server.rules();
-    this.replication = replication;
-  }
+record LinearizableReads(ServerState server, RaftRules rules, LogReplication replication) {
 
   /**
    * Handles the request of another server for a read index, with which it answers its own clients.
@@ -100,15 +93,9 @@ final class LinearizableReads {
   private void extendLease(LeaderState leadership) {
     if (leadership.lease().isWanted()) {
       long newest = leadership.reads().round();
-      leadership
-          .lease()
-          .confirms(
-              server
-                  .quorum()
-                  .highestReached(
-                      1,
-                      id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest)),
-              server.nowNanos());
+      ToLongFunction<NodeId> round =
+          id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest);
+      leadership.lease().confirms(server.quorum().highestReached(1, round), server.nowNanos());
     }
   }
 }

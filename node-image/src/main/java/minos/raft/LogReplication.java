@@ -13,14 +13,13 @@ import java.util.function.Predicate;
 final class LogReplication {
   private final ServerState server;
   private final RaftRules rules;
-  private final long timeoutMinNanos;
+
   private long heartbeatDeadline;
   private long quorumDeadline;
 
   LogReplication(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
   }
 
   /**
@@ -176,20 +175,14 @@ final class LogReplication {
 
   /** Sends entries in the new term after this leader was deposed; only flawed rules allow it. */
   void sendInNewTerm(LeaderState ended) {
-    ended
-        .followers()
-        .forEach((peer, progress) -> {
-          long agreed = Math.min(progress.match(), server.log().lastIndex());
-          List<Entry> entries =
-              server.log().from(agreed + 1, server.config().batching().maxBytes());
-          EntryId previous = server.log().idAt(agreed);
-          server.emit(
-              new Effect.Send(
-                  peer,
-                  new Message.AppendRequest(
-                      server.term(), previous, entries, server.commitIndex(), 0),
-                  0));
-        });
+    for (Map.Entry<NodeId, FollowerProgress> follower : ended.followers().entrySet()) {
+      long agreed = Math.min(follower.getValue().match(), server.log().lastIndex());
+      List<Entry> entries = server.log().from(agreed + 1, server.config().batching().maxBytes());
+      EntryId previous = server.log().idAt(agreed);
+      Message request =
+          new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), 0);
+      server.emit(new Effect.Send(follower.getKey(), request, 0));
+    }
   }
 
   void onTick(LeaderState leadership) {
@@ -199,7 +192,8 @@ final class LogReplication {
     }
     if (server.nowNanos() >= heartbeatDeadline) {
       for (FollowerProgress progress : leadership.progress()) {
-        if (server.nowNanos() - progress.lastHeardNanos() >= timeoutMinNanos && rules.retries()) {
+        if (server.nowNanos() - progress.lastHeardNanos() >= server.minElectionTimeoutNanos()
+            && rules.retries()) {
           progress.notAnswering(server.log().base().index());
         }
       }
@@ -229,21 +223,17 @@ final class LogReplication {
       return;
     }
     if (rules.stopsOnViolation()) {
-      Assertion.that(
-          reply.round() <= leadership.reads().round(),
-          "a reply must not name a future read round",
-          reply.round(),
-          leadership.reads().round());
+      Assertion.atMost(
+          reply.round(), leadership.reads().round(), "a reply must not name a future read round");
     }
     FollowerProgress progress = leadership.progressOf(follower).orElseThrow();
     progress.heard(
         server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
     if (rules.isAcknowledged(reply.matched())) {
-      Assertion.that(
-          reply.index() <= server.log().lastIndex(),
-          "a follower must not acknowledge entries that the leader lacks",
+      Assertion.atMost(
           reply.index(),
-          server.log().lastIndex());
+          server.log().lastIndex(),
+          "a follower must not acknowledge entries that the leader lacks");
       progress.acknowledged(
           reply.index(),
           rules.matchAfter(progress.match(), reply.index()),

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * This class only dispatches each event to the part of the protocol that handles it: {@link
  * LeaderElection}, {@link LogReplication}, {@link AppendEntriesHandler}, {@link
  * CommitIndexUpdater}, {@link LinearizableReads}, {@link LogCompaction}, {@link SnapshotTransfer},
- * {@link Reconfiguration}, {@link LeadershipTransfer}; client requests go to {@link
- * RequestDispatcher}.
+ * {@link Reconfiguration}, {@link LeadershipTransfer}. A leader handles the requests of clients and
+ * operators; other servers hold or reject them.
  *
  * <p>The core's only clock is {@link Event.Tick}: send one before other events if time has passed.
  */
@@ -26,7 +26,7 @@ public final class RaftCore {
   private final RequestsAwaitingLeader awaitingLeader;
   private final Reconfiguration reconfiguration;
   private final LeadershipTransfer transfers;
-  private final RequestDispatcher requests;
+
   private final FullDiskHandling fullDisk;
   private final NonMemberFilter nonMembers;
 
@@ -38,19 +38,16 @@ public final class RaftCore {
     server = new ServerState(config, durable, rules, nowNanos);
     election = new LeaderElection(server);
     replication = new LogReplication(server);
-    appendEntries = new AppendEntriesHandler(server);
-    commitIndex = new CommitIndexUpdater(server);
-    reads = new LinearizableReads(server, replication);
+    appendEntries = new AppendEntriesHandler(server, rules);
+    commitIndex = new CommitIndexUpdater(server, rules);
+    reads = new LinearizableReads(server, rules, replication);
     compaction = new LogCompaction(server);
     snapshots = new SnapshotTransfer(server, compaction);
     awaitingLeader = new RequestsAwaitingLeader(server);
     transfers = new LeadershipTransfer(server);
     fullDisk = new FullDiskHandling(server, transfers);
-    nonMembers = new NonMemberFilter(server);
-    reconfiguration = new Reconfiguration(server, replication, transfers);
-    requests =
-        new RequestDispatcher(
-            server, replication, reads, reconfiguration, transfers, awaitingLeader);
+    nonMembers = new NonMemberFilter(server, rules);
+    reconfiguration = new Reconfiguration(server, rules, replication, transfers);
   }
 
   /**
@@ -129,13 +126,53 @@ public final class RaftCore {
       case Event.SnapshotReceived(SnapshotMetadata mark, long bytes) ->
           snapshots.onReceived(mark, bytes);
       case Event.SpaceChanged(DiskSpace space) -> fullDisk.onChange(space);
-      case Event.Proposed(long request, Payload command) -> requests.propose(request, command);
-      case Event.ReadRequested(long request, boolean anywhere) -> requests.read(request, anywhere);
+      case Event.Proposed(long request, Payload command) -> propose(request, command);
+      case Event.ReadRequested(long request, boolean anywhere) -> read(request, anywhere);
       case Event.MembershipProposed(long request, MembershipChange change) ->
-          requests.change(request, change);
+          change(request, change);
       case Event.TransferRequested(long request, Optional<NodeId> target) ->
-          requests.transfer(request, target);
+          transfer(request, target);
     }
+  }
+
+  private void propose(long request, Payload command) {
+    leaderStateUnlessTransferring()
+        .ifPresentOrElse(
+            leadership -> replication.propose(leadership, request, command),
+            () -> awaitingLeader.propose(request, command));
+  }
+
+  private void read(long request, boolean anywhere) {
+    if (server.leaderState().isPresent()) {
+      server.leaderState().get().reads().add(new PendingReads.Reader.Own(request));
+    } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
+      awaitingLeader.read(request, anywhere);
+    } else {
+      reads.serveHere(request);
+    }
+  }
+
+  private void change(long request, MembershipChange change) {
+    leaderStateUnlessTransferring()
+        .ifPresentOrElse(
+            leadership -> reconfiguration.propose(leadership, request, change),
+            () -> reject(request));
+  }
+
+  private void transfer(long request, Optional<NodeId> target) {
+    server
+        .leaderState()
+        .ifPresentOrElse(
+            leadership -> transfers.request(leadership, request, target), () -> reject(request));
+  }
+
+  /** During a transfer, a leader takes no request that needs a log entry (dissertation §3.10). */
+  private Optional<LeaderState> leaderStateUnlessTransferring() {
+    return server.leaderState().filter(leadership -> !transfers.isInProgress());
+  }
+
+  private void reject(long request) {
+    server.emit(new Effect.Reject(request, server.leader()));
   }
 
   /**
@@ -186,7 +223,11 @@ public final class RaftCore {
           server
               .leaderState()
               .ifPresent(leadership -> replication.onReply(leadership, from, reply));
-      case Message.InstallRequest request -> onInstallRequest(from, request);
+      case Message.InstallRequest request -> {
+        if (follows(from, request)) {
+          snapshots.onRequest(from, request);
+        }
+      }
       case Message.InstallReply reply ->
           server.leaderState().ifPresent(leadership -> snapshots.onReply(leadership, from, reply));
       case Message.ReadIndexRequest request -> reads.onRequest(from, request);
@@ -202,13 +243,8 @@ public final class RaftCore {
   }
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
-    if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
-      appendEntries.refuse(from);
-      return;
-    }
-    election.onLeader(from);
-    if (!fullDisk.accepts(request)) {
-      return; // the leader sends it again
+    if (!follows(from, request) || !fullDisk.accepts(request)) {
+      return; // a leader of this term sends it again
     }
     long agreed = appendEntries.onRequest(from, request);
     if (agreed >= 0) {
@@ -218,13 +254,14 @@ public final class RaftCore {
     }
   }
 
-  private void onInstallRequest(NodeId from, Message.InstallRequest request) {
+  /** Follows the sender of a request, and returns true; or refuses it, because its term is over. */
+  private boolean follows(NodeId from, Message request) {
     if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
       appendEntries.refuse(from);
-      return;
+      return false;
     }
     election.onLeader(from);
-    snapshots.onRequest(from, request);
+    return true;
   }
 
   /** The time at which the next {@link Event.Tick} is needed; earlier ticks do no harm. */

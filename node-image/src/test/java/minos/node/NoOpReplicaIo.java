@@ -1,7 +1,8 @@
 package minos.node;
 
+import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.ReplicaEnvironment;
-import minos.node.replica.SnapshotOperations;
+import minos.node.replica.ReplicaListener;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Message;
@@ -22,10 +23,15 @@ public class NoOpReplicaIo implements ReplicaEnvironment {
   public void resetLog(EntryId at) {}
 
   @Override
-  public SnapshotOperations snapshots() {
+  public QueuedSnapshotOperations snapshots() {
     throw new AssertionError("no snapshot is due");
   }
 
   @Override
   public void roleChanged(Effect.Transition transition) {}
+
+  @Override
+  public ReplicaListener listener() {
+    return new ReplicaListener() {};
+  }
 }

@@ -12,20 +12,19 @@ import java.util.function.ToLongFunction;
  * If the connections run out, the client that was idle for longest is disconnected; if the memory
  * runs out, the one that uses most.
  */
-final class ConnectedClients {
+public final class ConnectedClients {
   /**
    * The maximum memory for long frames that are being received and responses that are being sent.
    */
-  static final long MAX_BYTES = 64L << 20;
+  private static final long MAX_BYTES = 64L << 20;
 
   private final int places;
-  private final long maxBytes;
+
   private final Set<ClientConnection> connected = ConcurrentHashMap.newKeySet();
   private final AtomicLong held = new AtomicLong();
 
-  ConnectedClients(int places, long maxBytes) {
+  ConnectedClients(int places) {
     this.places = places;
-    this.maxBytes = maxBytes;
   }
 
   void enter(ClientConnection client) {
@@ -49,7 +48,7 @@ final class ConnectedClients {
     }
     boolean stays = true;
     long now = held.addAndGet(bytes);
-    while (now > maxBytes) {
+    while (now > MAX_BYTES) {
       Optional<ClientConnection> holdsMost = lowest(one -> -one.held());
       if (holdsMost.isEmpty()) {
         return stays;
@@ -67,16 +66,17 @@ final class ConnectedClients {
     }
   }
 
-  int count() {
+  public int count() {
     return connected.size();
   }
 
-  long heldBytes() {
+  /** The memory that requests and responses of clients use. */
+  public long heldBytes() {
     return held.get();
   }
 
   /** Whether all responses so far have been passed to the kernel. */
-  boolean haveTheirAnswers() {
+  public boolean haveTheirAnswers() {
     return connected.stream().allMatch(client -> client.held() == 0);
   }
 

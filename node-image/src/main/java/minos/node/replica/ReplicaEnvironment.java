@@ -26,14 +26,12 @@ public interface ReplicaEnvironment {
   /** Removes the whole log, after all earlier writes; it continues after this entry. */
   void resetLog(EntryId at);
 
-  SnapshotOperations snapshots();
+  QueuedSnapshotOperations snapshots();
 
   void roleChanged(Effect.Transition transition);
 
   /** Returns the listener for this replica's events; the replica calls this method only once. */
-  default ReplicaListener listener() {
-    return ReplicaListener.NOBODY;
-  }
+  ReplicaListener listener();
 
   /** The factor by which sessions expire faster than in real time; for tests. */
   default int pace() {
