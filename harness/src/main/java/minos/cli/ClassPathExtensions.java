@@ -9,9 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.VersionedSystems;
 import minos.run.Workload;
+import minos.run.WorkloadSource;
 
 /**
  * Finds the workloads, systems and commands that are added on the class path. Each kind is loaded
@@ -31,7 +33,9 @@ final class ClassPathExtensions implements InstalledExtensions {
 
   @Override
   public List<Subcommand> subcommands() {
-    return all(Subcommand.class);
+    Stream<Subcommand> builtIn =
+        all(SubcommandSource.class).stream().flatMap(source -> source.subcommands().stream());
+    return Stream.concat(builtIn, all(Subcommand.class).stream()).toList();
   }
 
   @Override
@@ -101,7 +105,7 @@ final class ClassPathExtensions implements InstalledExtensions {
   }
 
   private static final class Workloads {
-    static final List<Workload> ALL = all(Workload.class);
+    static final List<Workload> ALL = WorkloadSource.builtInAnd(all(Workload.class));
   }
 
   private static final class Systems {

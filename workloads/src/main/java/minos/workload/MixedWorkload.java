@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class MixedWorkload implements Workload {
   private static final List<Workload> KINDS =
       List.of(
-          new CasRegisterWorkload(),
-          new ListAppendWorkload(),
+          ObjectWorkloads.CAS_REGISTER,
+          ObjectWorkloads.LIST_APPEND,
           new QueueWorkload(),
-          new CounterWorkload());
+          ObjectWorkloads.COUNTER);
 
   /** The kinds whose objects some clients only read. */
   private static final List<Integer> ONLY_READ = List.of(0, 3);
@@ -48,7 +48,7 @@ public final class MixedWorkload implements Workload {
 
   @Override
   public Map<String, String> settings() {
-    return new CasRegisterWorkload().settings();
+    return ObjectWorkloads.CAS_REGISTER.settings();
   }
 
   @Override

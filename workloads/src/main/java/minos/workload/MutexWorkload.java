@@ -7,17 +7,24 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.model.Mutex;
+import minos.run.Workload;
 
 /** Clients acquire and release a few locks; checks that a lock has at most one holder. */
-public final class MutexWorkload extends NamedWorkload {
+public final class MutexWorkload implements Workload {
   /**
    * Added to the number of a lock to get one that was never used; greater than the number of locks
    * in any run.
    */
   private static final long UNUSED = 1_000_000;
 
-  public MutexWorkload() {
-    super("mutex", "a few locks without tokens: acquire, release");
+  @Override
+  public String name() {
+    return "mutex";
+  }
+
+  @Override
+  public String summary() {
+    return "a few locks without tokens: acquire, release";
   }
 
   @Override

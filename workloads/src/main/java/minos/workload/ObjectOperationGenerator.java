@@ -79,7 +79,7 @@ record ObjectOperationGenerator(
     return Generators.each(
         LongStream.range(0, options.keys())
             .boxed()
-            .flatMap(key -> Collections.nCopies(readers, workload.read(key)).stream())
+            .flatMap(key -> Collections.nCopies(readers, workload.reads().apply(key)).stream())
             .toList());
   }
 
@@ -114,7 +114,7 @@ record ObjectOperationGenerator(
 
   private Next read(int place) {
     return new Next.Invoke(
-        workload.read(keyToRead(objects.get(place).key)),
+        workload.reads().apply(keyToRead(objects.get(place).key)),
         new ObjectOperationGenerator(workload, seed.next(), shape, fresh, objects, isSurging));
   }
 
@@ -140,7 +140,7 @@ record ObjectOperationGenerator(
             ? Asked.nothing(before.key + objects.size())
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
-        workload.change(before.key, fresh, before.latest, seed),
+        workload.changes().draw(before.key, fresh, before.latest, seed),
         new ObjectOperationGenerator(workload, seed.next(), shape, fresh + 1, after, isSurging));
   }
 }

@@ -3,37 +3,39 @@ package minos.workload;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import minos.check.Checker;
 import minos.check.linear.Linearizability;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
+import minos.model.GrowOnlySet;
+import minos.model.ListAppend;
 import minos.model.Model;
+import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
-/** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
-public abstract class ObjectWorkload extends NamedWorkload {
-  private final Model<?> model;
-
-  /**
-   * @param model by which each object must be linearizable
-   */
-  ObjectWorkload(String name, String summary, Model<?> model) {
-    super(name, summary);
-    this.model = model;
+/**
+ * A workload on a few objects of one kind: see {@link ObjectOperationGenerator}.
+ *
+ * @param model by which each object must be linearizable
+ * @param reads creates the read of an object
+ */
+record ObjectWorkload(
+    String name, String summary, Model<?> model, LongFunction<Invocation> reads, Changes changes)
+    implements Workload {
+  /** Draws the changes of objects. */
+  interface Changes {
+    /**
+     * @param fresh an unused value
+     * @param latest value of the last requested change; 0 if there is none
+     */
+    Invocation draw(long key, long fresh, long latest, Seed seed);
   }
-
-  abstract Invocation read(long key);
-
-  /**
-   * @param fresh an unused value
-   * @param latest value of the last requested change; 0 if there is none
-   */
-  abstract Invocation change(long key, long fresh, long latest, Seed seed);
 
   /** Whether the object keeps every value, so that reads take longer and longer. */
   boolean grows() {
-    return false;
+    return model instanceof GrowOnlySet || model instanceof ListAppend;
   }
 
   @Override

@@ -13,6 +13,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.FifoQueue;
 import minos.run.RunChecker;
+import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /**
@@ -22,7 +23,7 @@ import minos.run.WorkloadSettings;
  * <p>Phases with more enqueues and phases with more dequeues alternate, so that queues are
  * sometimes long and sometimes empty. At the end, all queues are drained.
  */
-public final class QueueWorkload extends NamedWorkload {
+public final class QueueWorkload implements Workload {
   private static final Map<String, Object> QUEUE = Map.of("object", "queue");
 
   /** Number of operations in one phase. */
@@ -43,8 +44,14 @@ public final class QueueWorkload extends NamedWorkload {
    */
   private static final Duration REDELIVERY = Duration.ofSeconds(5);
 
-  public QueueWorkload() {
-    super("queue", "enqueues and dequeues of a few FIFO queues");
+  @Override
+  public String name() {
+    return "queue";
+  }
+
+  @Override
+  public String summary() {
+    return "enqueues and dequeues of a few FIFO queues";
   }
 
   @Override

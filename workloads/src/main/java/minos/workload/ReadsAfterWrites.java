@@ -32,7 +32,7 @@ record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations
     if (!(succeeded.key() instanceof Long key)) {
       return List.of();
     }
-    Invocation read = workload.read(key);
+    Invocation read = workload.reads().apply(key);
     return succeeded.f().equals(read.f()) ? List.of() : Collections.nCopies(reads, read);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Workloads: each class defines the operations of the clients and the checker for the history. Read
- * {@link minos.workload.RegisterWorkload} first.
+ * Workloads: each defines the operations of the clients and the checker for the history. Read
+ * {@link minos.workload.ObjectWorkloads} first.
  */
 @NullMarked
 package minos.workload;

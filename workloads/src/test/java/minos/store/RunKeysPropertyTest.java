@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cli.InstalledExtensions;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.StoreChoices;
@@ -55,7 +55,7 @@ class RunKeysPropertyTest {
       Pattern.compile("\"amount\":\\d+|(?<=\\d\"):\\d+|(?<=\\d),\\d{1,6}]");
 
   private static final List<Workload> WORKLOADS =
-      ServiceLoader.load(Workload.class).stream().map(ServiceLoader.Provider::get).toList();
+      InstalledExtensions.installed().workloads().stream().toList();
 
   /** Which arguments of an operation reach the store. */
   enum Style {

@@ -12,7 +12,7 @@ import minos.execution.RunRequest;
 import minos.results.FileAccessException;
 import minos.run.Test;
 import minos.systems.cs3700.Cs3700;
-import minos.workload.ReadWriteWorkload;
+import minos.workload.ObjectWorkloads;
 
 /** Programs that speak the protocol of the course, in JVMs of their own. */
 public final class Cs3700Programs {
@@ -44,7 +44,7 @@ public final class Cs3700Programs {
    */
   static Validity judged(Test test, Path results) throws ClusterFailed, FileAccessException {
     RunRequest request =
-        RunRequest.of(test, new ReadWriteWorkload(), new Cs3700(), results)
+        RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results)
             .with(RunRequest.Mode.FAIL_FAST, true);
     return new RunExecution(request, RunListener.NONE).execute().verdict().validity();
   }

@@ -13,7 +13,7 @@ import minos.history.write.JsonLines;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.loop.SimulatedRun;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -44,7 +44,7 @@ class DeterminismTest {
             Duration.ofSeconds(20),
             seed);
     StringBuilder lines = new StringBuilder();
-    SimulatedRun.of(test, new RegisterWorkload(), new RaftKv())
+    SimulatedRun.of(test, ObjectWorkloads.REGISTER, new RaftKv())
         .history()
         .forEach(op -> lines.append(JsonLines.line(op)).append('\n'));
     return lines.toString();

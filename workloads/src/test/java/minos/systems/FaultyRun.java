@@ -26,7 +26,7 @@ import minos.run.RunnableTest;
 import minos.run.Workload;
 import minos.run.loop.Runner;
 import minos.time.Time;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 
 /** A run of the reference under one kind of fault, or under several, by turns. */
 record FaultyRun(RunResult result, Verdict verdict) {
@@ -54,7 +54,7 @@ record FaultyRun(RunResult result, Verdict verdict) {
             length,
             seed);
     RaftKv system = new RaftKv();
-    RunnableTest run = new RunnableTest(test, new RegisterWorkload(), system);
+    RunnableTest run = new RunnableTest(test, ObjectWorkloads.REGISTER, system);
     Setup setup = run.setup("faulty-" + fault + "-" + System.nanoTime(), false, false);
 
     List<Op> history = new ArrayList<>();

@@ -21,8 +21,7 @@ import minos.hunt.Trial;
 import minos.hunt.TrialConditions;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
-import minos.workload.CounterWorkload;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -146,7 +145,7 @@ class HuntTest {
                 new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
                 Duration.ofSeconds(3),
                 1),
-            new RegisterWorkload(),
+            ObjectWorkloads.REGISTER,
             new RaftKv())
         .run(EnumSet.allOf(BugDetector.class), () -> false)
         .orElseThrow();
@@ -183,7 +182,7 @@ class HuntTest {
             1);
     return new Hunt(
         new RaftKv(),
-        Map.of("counter", new CounterWorkload(), "register", new RegisterWorkload()),
+        Map.of("counter", ObjectWorkloads.COUNTER, "register", ObjectWorkloads.REGISTER),
         pattern,
         aim);
   }

@@ -43,7 +43,7 @@ import minos.run.RunnableTest;
 import minos.run.loop.Runner;
 import minos.run.trust.RunTrustCheck;
 import minos.time.VirtualTime;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -146,10 +146,11 @@ class ScriptedFaultsTest {
     VirtualTime time = new VirtualTime();
     try (Cluster cluster =
         system.start(
-            new RunnableTest(test, new RegisterWorkload(), system).setup("scripted", false, false),
+            new RunnableTest(test, ObjectWorkloads.REGISTER, system)
+                .setup("scripted", false, false),
             time)) {
       RunPlan plan =
-          RunPlan.of(test, new RegisterWorkload(), new FaultSupport(5, Map.of()), new RaftKv());
+          RunPlan.of(test, ObjectWorkloads.REGISTER, new FaultSupport(5, Map.of()), new RaftKv());
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()
           .flatMap(entry -> Stream.of(entry.begin(), entry.end().orElseThrow()))

@@ -19,7 +19,7 @@ import minos.run.loop.SimulatedRun;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
 import minos.shrink.Shrinker;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -58,7 +58,7 @@ class ShrinkTest {
                 test,
                 new History(run.history()),
                 run.faults(),
-                new RegisterWorkload(),
+                ObjectWorkloads.REGISTER,
                 SYSTEM,
                 () -> false)
             .orElseThrow();
@@ -91,7 +91,7 @@ class ShrinkTest {
             test,
             new History(run.history()),
             run.faults(),
-            new RegisterWorkload(),
+            ObjectWorkloads.REGISTER,
             SYSTEM,
             () -> false));
   }
@@ -106,7 +106,7 @@ class ShrinkTest {
   }
 
   private static SimulatedRun run(minos.run.Test test) throws ClusterFailed {
-    return SimulatedRun.of(test, new RegisterWorkload(), SYSTEM);
+    return SimulatedRun.of(test, ObjectWorkloads.REGISTER, SYSTEM);
   }
 
   /** What clients did in the first twenty seconds; numbers count the lines of faults, too. */

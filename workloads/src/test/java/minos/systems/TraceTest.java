@@ -27,7 +27,7 @@ import minos.trace.SimulationTracer;
 import minos.trace.TraceJsonLines;
 import minos.trace.TraceWindow;
 import minos.trace.TracedNodeEvent;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -52,10 +52,10 @@ class TraceTest {
 
   @BeforeAll
   void look() throws Exception {
-    SimulatedRun run = SimulatedRun.of(RUN, new RegisterWorkload(), new RaftKv());
+    SimulatedRun run = SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv());
     List<Traced> events =
         new SimulationTracer(run.history(), TraceWindow.WHOLE, nanos -> {})
-            .events(RUN, new RegisterWorkload(), new RaftKv())
+            .events(RUN, ObjectWorkloads.REGISTER, new RaftKv())
             .orElseThrow();
     timeline =
         new RunTrace(RUN.nodeNames(), new History(run.history()), run.result().faults(), events);
@@ -64,7 +64,7 @@ class TraceTest {
   @Test
   void changes_nothing_of_what_happens() throws Exception {
     assertEquals(
-        SimulatedRun.of(RUN, new RegisterWorkload(), new RaftKv()).history(), timeline.history());
+        SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv()).history(), timeline.history());
   }
 
   @Test

@@ -10,12 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cli.InstalledExtensions;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.Deployment;
@@ -53,7 +53,7 @@ class EveryObjectReadTest {
   }
 
   private static Stream<Workload> installed() {
-    return ServiceLoader.load(Workload.class).stream().map(ServiceLoader.Provider::get);
+    return InstalledExtensions.installed().workloads().stream();
   }
 
   @ParameterizedTest(name = "{0}")

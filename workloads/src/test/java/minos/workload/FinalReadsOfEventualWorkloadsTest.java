@@ -21,11 +21,7 @@ import minos.run.FaultPlan;
 import minos.run.OpScript;
 import minos.run.RunPlan;
 import minos.run.Workload;
-import minos.workload.maelstrom.BroadcastWorkload;
-import minos.workload.maelstrom.GCounterWorkload;
-import minos.workload.maelstrom.GSetWorkload;
-import minos.workload.maelstrom.KafkaWorkload;
-import minos.workload.maelstrom.PnCounterWorkload;
+import minos.workload.maelstrom.MaelstromWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -39,11 +35,11 @@ class FinalReadsOfEventualWorkloadsTest {
 
   static Stream<Workload> workloads() {
     return Stream.of(
-        new BroadcastWorkload(),
-        new GSetWorkload(),
-        new GCounterWorkload(),
-        new PnCounterWorkload(),
-        new KafkaWorkload());
+        MaelstromWorkloads.BROADCAST,
+        MaelstromWorkloads.G_SET,
+        MaelstromWorkloads.G_COUNTER,
+        MaelstromWorkloads.PN_COUNTER,
+        MaelstromWorkloads.KAFKA);
   }
 
   @ParameterizedTest

@@ -27,7 +27,7 @@ class ObjectOperationGeneratorTest {
   @Test
   void reads_a_list_the_more_rarely_the_longer_it_is_and_never_appends_a_value_twice() {
     List<Invocation> all =
-        GeneratedOps.first(4_000, 1, new ListAppendWorkload().generator(OPTIONS));
+        GeneratedOps.first(4_000, 1, ObjectWorkloads.LIST_APPEND.generator(OPTIONS));
     long early = all.stream().limit(100).filter(ObjectOperationGeneratorTest::isRead).count();
     long late = all.stream().skip(3_000).filter(ObjectOperationGeneratorTest::isRead).count();
     List<?> values = all.stream().filter(each -> !isRead(each)).map(Invocation::value).toList();
@@ -39,7 +39,7 @@ class ObjectOperationGeneratorTest {
 
   @Test
   void replaces_an_object_that_has_grown_long() {
-    Generator load = new SetWorkload().generator(OPTIONS);
+    Generator load = ObjectWorkloads.SET.generator(OPTIONS);
     Map<Object, Integer> adds = new TreeMap<>();
     for (int i = 0; i < 5 * ObjectOperationGenerator.CHANGES_MAX; i++) {
       Next.Invoke next = (Next.Invoke) load.next(new Generator.Context(0, 0));
@@ -66,7 +66,7 @@ class ObjectOperationGeneratorTest {
             31,
             OPTIONS.isolation(),
             new WorkloadSettings(Map.of(ReadsAfterWrites.SETTING, "3")));
-    Generator load = new RegisterWorkload().generator(options);
+    Generator load = ObjectWorkloads.REGISTER.generator(options);
     Next.Invoke first = (Next.Invoke) load.next(new Generator.Context(0, 1));
     Invocation read = new Invocation("read", 1L, null);
 
@@ -74,14 +74,15 @@ class ObjectOperationGeneratorTest {
     assertEquals(List.of(), first.rest().after(read), "no read follows a read");
     assertEquals(
         List.of(0L, 0L, 0L, 0L, 1L, 1L, 1L, 1L),
-        GeneratedOps.first(100, 0, new RegisterWorkload().finalGenerator(options)).stream()
+        GeneratedOps.first(100, 0, ObjectWorkloads.REGISTER.finalGenerator(options)).stream()
             .map(Invocation::key)
             .toList());
   }
 
   @Test
   void keeps_counters_however_high_they_are() {
-    List<Invocation> all = GeneratedOps.first(10_000, 1, new CounterWorkload().generator(OPTIONS));
+    List<Invocation> all =
+        GeneratedOps.first(10_000, 1, ObjectWorkloads.COUNTER.generator(OPTIONS));
 
     assertEquals(2, all.stream().map(Invocation::key).distinct().count());
   }
@@ -92,7 +93,7 @@ class ObjectOperationGeneratorTest {
     int compared = 0;
 
     for (Invocation each :
-        GeneratedOps.first(1_000, 1, new CasRegisterWorkload().generator(OPTIONS))) {
+        GeneratedOps.first(1_000, 1, ObjectWorkloads.CAS_REGISTER.generator(OPTIONS))) {
       if (each.f().equals("cas")) {
         List<?> cas = (List<?>) Objects.requireNonNull(each.value());
         assertEquals(latest.get(each.key()), cas.getFirst());
@@ -122,7 +123,8 @@ class ObjectOperationGeneratorTest {
     int own = 0;
     int other = 0;
 
-    for (Invocation each : GeneratedOps.first(3_000, 5, 0, new LockWorkload().generator(OPTIONS))) {
+    for (Invocation each :
+        GeneratedOps.first(3_000, 5, 0, ObjectWorkloads.LOCK.generator(OPTIONS))) {
       Object owner = each.extra().getOrDefault("owner", "nobody");
       if (each.f().equals("acquire")) {
         assertEquals(
@@ -142,12 +144,12 @@ class ObjectOperationGeneratorTest {
   @Test
   void keeps_the_owner_of_locks_when_a_process_comes_back_under_another_number() {
     Object first =
-        GeneratedOps.first(20, 3, new LockWorkload().generator(OPTIONS))
+        GeneratedOps.first(20, 3, ObjectWorkloads.LOCK.generator(OPTIONS))
             .getFirst()
             .extra()
             .get("owner");
     Object later =
-        GeneratedOps.first(20, 13, new LockWorkload().generator(OPTIONS))
+        GeneratedOps.first(20, 13, ObjectWorkloads.LOCK.generator(OPTIONS))
             .getFirst()
             .extra()
             .get("owner");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RegisterWorkloadTest {
   private static final Workload.Options OPTIONS = new Workload.Options(3, 5, 8123);
-  private final RegisterWorkload register = new RegisterWorkload();
+  private final Workload register = ObjectWorkloads.REGISTER;
 
   @Test
   void never_writes_a_value_twice() {

@@ -34,7 +34,7 @@ class TransactionWorkloadsTest {
   private static final int COUNT = 400;
 
   static Stream<Workload> workloads() {
-    return Stream.of(new TxnListAppendWorkload(), new TxnRwRegisterWorkload());
+    return Stream.of(TransactionWorkloads.LIST_APPEND, TransactionWorkloads.RW_REGISTER);
   }
 
   @ParameterizedTest

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.ServiceLoader;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.cli.InstalledExtensions;
 import minos.cluster.Cluster;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
@@ -53,8 +53,7 @@ class WorkloadsTest {
   private static final int NODES = 5;
 
   static List<Workload> all() {
-    return ServiceLoader.load(Workload.class).stream()
-        .map(ServiceLoader.Provider::get)
+    return InstalledExtensions.installed().workloads().stream()
         .filter(workload -> new RaftKv().refuses(workload.name()).isEmpty())
         .sorted(Comparator.comparing(Workload::name))
         .toList();
@@ -113,7 +112,7 @@ class WorkloadsTest {
 
   @Test
   void shows_clients_the_same_when_the_faults_of_a_run_are_injected_again() throws Exception {
-    Run first = run(new RegisterWorkload(), List.of(), 4);
+    Run first = run(ObjectWorkloads.REGISTER, List.of(), 4);
     List<FaultScript.Entry> entries =
         first.result.faults().stream()
             .map(fault ->
@@ -125,7 +124,7 @@ class WorkloadsTest {
 
     Run again =
         run(
-            new RegisterWorkload(),
+            ObjectWorkloads.REGISTER,
             List.of(),
             4,
             Optional.of(new FaultScript("faults.json", entries)));

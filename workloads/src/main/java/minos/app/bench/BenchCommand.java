@@ -15,13 +15,13 @@ import picocli.CommandLine.ParameterException;
     description = "",
     synopsisSubcommandLabel = "WHAT",
     mixinStandardHelpOptions = true)
-final class BenchCommand implements Runnable {
+public final class BenchCommand implements Runnable {
   private final Console console;
 
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
-  BenchCommand(Console console) {
+  public BenchCommand(Console console) {
     this.console = console;
   }
 

@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "  minos course --program ./3700kvstore configs/*.json   your configuration files",
       "  minos course --program ./3700kvstore --seeds 10 --parallel 4"
     })
-final class CourseCommand implements Callable<Integer> {
+public final class CourseCommand implements Callable<Integer> {
   private static final int PARALLEL_MAX = 64;
 
   private final Console console;
@@ -89,7 +89,7 @@ final class CourseCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  CourseCommand(Console console) {
+  public CourseCommand(Console console) {
     this.console = console;
   }
 

@@ -11,7 +11,7 @@ import minos.execution.RunSeries;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
 import minos.systems.cs3700.Cs3700;
-import minos.workload.ReadWriteWorkload;
+import minos.workload.ObjectWorkloads;
 
 /** Runs tests of the course, one after another or in parallel. */
 final class CourseTestRunner {
@@ -65,7 +65,7 @@ final class CourseTestRunner {
     RunRequest request =
         RunRequest.of(
             CourseTestBuilder.test(asked.course(), asked.seed(), program),
-            new ReadWriteWorkload(),
+            ObjectWorkloads.READ_WRITE,
             new Cs3700(),
             results);
     try {

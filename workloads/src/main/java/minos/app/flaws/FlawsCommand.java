@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true,
     footer = {"  minos flaws", "  minos flaws RD01", "  minos flaws --json"})
-final class FlawsCommand implements Callable<Integer> {
+public final class FlawsCommand implements Callable<Integer> {
   private final Console console;
 
   @Parameters(
@@ -38,7 +38,7 @@ final class FlawsCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print a JSON array with one object per flaw.")
   private boolean json;
 
-  FlawsCommand(Console console) {
+  public FlawsCommand(Console console) {
     this.console = console;
   }
 

@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
       "  minos init --start ./start-cluster.sh \\",
       "    --write 'curl -XPUT localhost:8001/kv/foo -d bar' --read 'curl localhost:8001/kv/foo'"
     })
-final class InitCommand implements Callable<Integer> {
+public final class InitCommand implements Callable<Integer> {
   /** The name of a store description in the folder of its project. */
   static final String FILE = "minos.yaml";
 
@@ -81,7 +81,7 @@ final class InitCommand implements Callable<Integer> {
       description = "A curl command that reads the same key.")
   private String read = "";
 
-  InitCommand(Console console) {
+  public InitCommand(Console console) {
     this.console = console;
   }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true,
     footer = "  minos try docs/programs/store.yaml")
-final class TryCommand implements Callable<Integer> {
+public final class TryCommand implements Callable<Integer> {
   private final Console console;
 
   @Parameters(
@@ -51,7 +51,7 @@ final class TryCommand implements Callable<Integer> {
           RunOptions.IN.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
           RunOptions.NODES.help("Number of servers (default: as minos run)."), RunOptions.VAR);
 
-  TryCommand(Console console) {
+  public TryCommand(Console console) {
     this.console = console;
   }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Unmatched;
     description = "",
     synopsisSubcommandLabel = "test",
     mixinStandardHelpOptions = true)
-final class MaelstromCommand implements Runnable {
+public final class MaelstromCommand implements Runnable {
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
   private CommandSpec spec;

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "      --concurrency 2n --rate 1000 --consistency-models read-committed \\",
       "      --availability total --nemesis partition"
     })
-final class MaelstromTestCommand implements Callable<Integer> {
+public final class MaelstromTestCommand implements Callable<Integer> {
   private final Console console;
 
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -153,7 +153,7 @@ final class MaelstromTestCommand implements Callable<Integer> {
 
   @Mixin private IgnoredMaelstromOptions unused = new IgnoredMaelstromOptions();
 
-  MaelstromTestCommand(Console console) {
+  public MaelstromTestCommand(Console console) {
     this.console = console;
   }
 

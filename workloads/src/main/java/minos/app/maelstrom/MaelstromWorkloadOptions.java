@@ -2,10 +2,10 @@ package minos.app.maelstrom;
 
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.cli.BadArguments;
+import minos.cli.InstalledExtensions;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ final class MaelstromWorkloadOptions {
     put(given, "max-txn-length", transactionLength);
     put(given, "max-writes-per-key", writesPerKey);
     put(given, "topology", topology);
-    for (Workload each : ServiceLoader.load(Workload.class)) {
+    for (Workload each : InstalledExtensions.installed().workloads()) {
       if (each.name().equals(workload)) {
         given.keySet().stream()
             .filter(name -> !each.settings().containsKey(name))

@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
       "  minos shell --connect 127.0.0.1:7101,127.0.0.1:7102,127.0.0.1:7103",
       "  printf 'put x 1\\nkill\\nget x\\n' | minos shell --nodes 3"
     })
-final class ShellCommand implements Callable<Integer> {
+public final class ShellCommand implements Callable<Integer> {
   private static final int NODES_MAX = 99;
 
   private final Console console;
@@ -107,7 +107,7 @@ final class ShellCommand implements Callable<Integer> {
   /**
    * @param input source of the commands, unless there is a terminal
    */
-  ShellCommand(Console console, InputStream input) {
+  public ShellCommand(Console console, InputStream input) {
     this.console = console;
     this.input = input;
   }

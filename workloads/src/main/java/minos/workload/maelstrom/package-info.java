@@ -1,6 +1,6 @@
 /**
  * The workloads that only programs for Maelstrom have. Read {@link
- * minos.workload.maelstrom.EchoWorkload} first.
+ * minos.workload.maelstrom.MaelstromWorkloads} first.
  */
 @NullMarked
 package minos.workload.maelstrom;

@@ -122,7 +122,7 @@ class FlawsCommandTest {
   private int run(String... arguments) {
     PrintWriter writer = new PrintWriter(out, true);
     Console console = new Console(writer, writer, false, false, COLUMNS);
-    CommandLine line = new CommandLine(new FlawsCommandProvider().command(console));
+    CommandLine line = new CommandLine(new FlawsCommand(console));
     line.setExecutionExceptionHandler((failure, command, parsed) -> {
       lastErrorLine = String.valueOf(failure.getMessage());
       return failure instanceof BadArguments ? 254 : 255;

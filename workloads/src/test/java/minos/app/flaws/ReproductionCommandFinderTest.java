@@ -21,7 +21,7 @@ import minos.raft.flaw.Flaws;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.systems.RaftKv;
-import minos.workload.RegisterWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -77,7 +77,7 @@ class ReproductionCommandFinderTest {
         List.of(new TrialConditions("register", "partition,kill,pause"));
     return new Hunt(
         new RaftKv(),
-        Map.of("register", new RegisterWorkload()),
+        Map.of("register", ObjectWorkloads.REGISTER),
         usual,
         new Hunt.Settings(
             List.of(flaw),

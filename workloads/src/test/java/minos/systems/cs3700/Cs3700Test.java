@@ -29,7 +29,7 @@ import minos.run.loop.Runner;
 import minos.run.trust.RunTrustCheck;
 import minos.systems.Cs3700Programs;
 import minos.time.RealTime;
-import minos.workload.ReadWriteWorkload;
+import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -137,7 +137,7 @@ class Cs3700Test {
                 FaultTiming.DEFAULT),
             Duration.ofSeconds(2),
             1);
-    Workload workload = new ReadWriteWorkload();
+    Workload workload = ObjectWorkloads.READ_WRITE;
     Setup setup = new Setup("test", test.deployment(), 1);
     RealTime time = new RealTime();
     List<Op> history = new ArrayList<>();

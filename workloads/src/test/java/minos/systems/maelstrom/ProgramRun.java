@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import minos.check.Budget;
 import minos.check.Verdict;
+import minos.cli.InstalledExtensions;
 import minos.cluster.Cluster;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
@@ -134,8 +134,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
   }
 
   private static Workload workload(String name) {
-    return ServiceLoader.load(Workload.class).stream()
-        .map(ServiceLoader.Provider::get)
+    return InstalledExtensions.installed().workloads().stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
         .orElseThrow();

@@ -14,6 +14,7 @@ import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.Workload;
+import minos.run.WorkloadSource;
 import minos.store.request.ReaderPositions;
 import minos.store.request.StoreOperations;
 
@@ -34,8 +35,7 @@ public record StoreWorkloads(StoreDescription store) {
   /** Delays loading the workloads until a store is described. */
   private static final class Installed {
     static final Map<String, Workload> BY_NAME =
-        ServiceLoader.load(Workload.class).stream()
-            .map(ServiceLoader.Provider::get)
+        WorkloadSource.builtInAnd(ServiceLoader.load(Workload.class)).stream()
             .collect(
                 Collectors.toMap(Workload::name, it -> it, (first, second) -> first, TreeMap::new));
   }

@@ -3,13 +3,9 @@ package minos.workload.visibility;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import minos.check.Checker;
-import minos.check.aggregate.AggregateChecks;
-import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.workload.NamedWorkload;
 
 /**
  * Uses a store with revisions and watches, such as etcd, in all ways: transactions with puts,
@@ -17,7 +13,7 @@ import minos.workload.NamedWorkload;
  * watches at each server. Watch 0 lives long, watch 1 often begins anew in the past, and watch 2 in
  * the future.
  */
-public final class RevisionsWorkload extends NamedWorkload {
+record RevisionOperations(int keys) implements Generators.Draw {
   private static final Map<String, Object> OBJECT = Map.of("object", "revisions");
   private static final List<Long> PAST = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
   private static final List<Long> FUTURE = List.of(-10L, -300L, -3_000L);
@@ -28,30 +24,22 @@ public final class RevisionsWorkload extends NamedWorkload {
    */
   private static final int STRETCH = 1_000;
 
-  public RevisionsWorkload() {
-    super(
-        "revisions",
-        "transactions, ranges, compactions and watches all show one history of revisions");
-  }
+  static final List<Invocation> FINAL_READS =
+      List.of(invocation("range", Map.of()), invocation("watch-all", Map.of()));
 
   @Override
-  public Generator generator(Options options) {
-    return Generators.draw(
-        new Seed(options.seed()), (number, seed) -> draw(number, seed, options.keys()));
-  }
-
-  private static Invocation draw(long number, Seed seed, int keys) {
+  public Invocation at(long number, Seed seed) {
     int kind = seed.child("kind").below(100);
     if (kind < 40) {
-      return invocation("txn", transaction(number, seed, keys));
+      return invocation("txn", transaction(number, seed));
     }
     if (kind < 45 && number / STRETCH % 2 == 0) {
       return invocation("compact", Map.of("back", seed.pick(PAST.subList(0, 4))));
     }
-    return kind < 70 ? invocation("range", range(seed, keys)) : invocation("watch", watch(seed));
+    return kind < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
 
-  private static Map<String, Object> transaction(long number, Seed seed, int keys) {
+  private Map<String, Object> transaction(long number, Seed seed) {
     int index = seed.child("key").below(keys);
     String key = key(index);
     String other = key(index + 1);
@@ -74,7 +62,7 @@ public final class RevisionsWorkload extends NamedWorkload {
                         "if", List.of(condition), "then", List.of(put), "else", List.of(read)))));
   }
 
-  private static Map<String, Object> range(Seed seed, int keys) {
+  private Map<String, Object> range(Seed seed) {
     String key = key(seed.child("key").below(keys));
     Map<String, Object> range =
         new TreeMap<>(
@@ -107,16 +95,5 @@ public final class RevisionsWorkload extends NamedWorkload {
 
   private static Invocation invocation(String f, Map<String, Object> argument) {
     return new Invocation(f, null, argument, OBJECT);
-  }
-
-  @Override
-  public Generator finalGenerator(Options options) {
-    return Generators.each(
-        List.of(invocation("range", Map.of()), invocation("watch-all", Map.of())));
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return AggregateChecks.named("watch").orElseThrow();
   }
 }

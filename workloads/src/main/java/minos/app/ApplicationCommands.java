@@ -1,0 +1,37 @@
+package minos.app;
+
+import java.util.List;
+import minos.app.bench.BenchCommand;
+import minos.app.course.CourseCommand;
+import minos.app.flaws.FlawsCommand;
+import minos.app.init.InitCommand;
+import minos.app.init.TryCommand;
+import minos.app.maelstrom.MaelstromCommand;
+import minos.app.maelstrom.MaelstromTestCommand;
+import minos.app.shell.ShellCommand;
+import minos.cli.Console;
+import minos.cli.Subcommand;
+import minos.cli.SubcommandSource;
+
+/** Lists the commands that the application adds to those of the harness. */
+public final class ApplicationCommands implements SubcommandSource {
+  @Override
+  public List<Subcommand> subcommands() {
+    return List.of(
+        BenchCommand::new,
+        FlawsCommand::new,
+        console -> new ShellCommand(console, System.in),
+        CourseCommand::new,
+        TryCommand::new,
+        InitCommand::new,
+        console -> new MaelstromCommand(),
+        new Child("maelstrom", MaelstromTestCommand::new));
+  }
+
+  private record Child(String parent, Subcommand child) implements Subcommand {
+    @Override
+    public Object command(Console console) {
+      return child.command(console);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package minos.app;
+
+import java.util.List;
+import minos.run.Workload;
+import minos.run.WorkloadSource;
+import minos.workload.MixedWorkload;
+import minos.workload.MutexWorkload;
+import minos.workload.ObjectWorkloads;
+import minos.workload.QueueWorkload;
+import minos.workload.TransactionWorkloads;
+import minos.workload.maelstrom.MaelstromWorkloads;
+import minos.workload.visibility.VisibilityWorkloads;
+
+/** Lists the workloads that come with Minos. */
+public final class BuiltInWorkloads implements WorkloadSource {
+  @Override
+  public List<Workload> ownWorkloads() {
+    return List.of(
+        ObjectWorkloads.REGISTER,
+        ObjectWorkloads.CAS_REGISTER,
+        ObjectWorkloads.KEY_VALUE,
+        ObjectWorkloads.SET,
+        ObjectWorkloads.COUNTER,
+        new QueueWorkload(),
+        ObjectWorkloads.LIST_APPEND,
+        ObjectWorkloads.LOCK,
+        new MutexWorkload(),
+        ObjectWorkloads.READ_WRITE,
+        ObjectWorkloads.READ_WRITE_DELETE,
+        MaelstromWorkloads.ECHO,
+        MaelstromWorkloads.UNIQUE_IDS,
+        MaelstromWorkloads.BROADCAST,
+        MaelstromWorkloads.G_SET,
+        MaelstromWorkloads.G_COUNTER,
+        MaelstromWorkloads.PN_COUNTER,
+        ObjectWorkloads.LIN_KV,
+        TransactionWorkloads.LIST_APPEND,
+        TransactionWorkloads.RW_REGISTER,
+        MaelstromWorkloads.KAFKA,
+        new MixedWorkload(),
+        VisibilityWorkloads.BANK,
+        VisibilityWorkloads.LONG_FORK,
+        VisibilityWorkloads.MONOTONIC,
+        VisibilityWorkloads.ADYA_G2,
+        VisibilityWorkloads.WATCH,
+        VisibilityWorkloads.REVISIONS);
+  }
+}

@@ -1,0 +1,167 @@
+package minos.workload;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import minos.check.linear.Linearizability;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.generate.Seed;
+import minos.model.CasRegister;
+import minos.model.Counter;
+import minos.model.FencedLock;
+import minos.model.GrowOnlySet;
+import minos.model.KeyValue;
+import minos.model.ListAppend;
+import minos.model.Register;
+import minos.run.Workload;
+import org.jspecify.annotations.Nullable;
+
+/** The workloads on a few objects of one kind, each of which must be linearizable. */
+public final class ObjectWorkloads {
+  /** One in this many changes of {@link #CAS_REGISTER} is a plain write. */
+  private static final int WRITES_ONE_IN = 8;
+
+  /** One in this many changes of {@link #READ_WRITE_DELETE} is a delete. */
+  private static final int DELETES_ONE_IN = 4;
+
+  private static final LongFunction<Invocation> READ = key -> new Invocation("read", key, null);
+  private static final LongFunction<Invocation> GET = key -> new Invocation("get", key, null);
+
+  /**
+   * Clients read, write and compare-and-set a few registers; half of the updates are
+   * compare-and-sets.
+   */
+  public static final Workload REGISTER = register("register", "");
+
+  /** Maelstrom's workload lin-kv, which is the same as {@link #REGISTER}. */
+  public static final Workload LIN_KV = register("lin-kv", " (Maelstrom)");
+
+  /**
+   * Clients read a few registers, and change them mostly by compare-and-set.
+   *
+   * <p>Each compare-and-set expects the value of the one before. So a change breaks the chain if it
+   * is lost, applied twice, or applied after it was reported as failed. One change in eight is a
+   * plain write: it starts a new chain after a compare-and-set of unknown outcome.
+   */
+  public static final Workload CAS_REGISTER =
+      new ObjectWorkload(
+          "cas-register",
+          "reads and compare-and-sets of a few registers, each based on the last value",
+          new CasRegister(),
+          READ,
+          (key, fresh, latest, seed) ->
+              latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
+                  ? new Invocation("write", key, fresh)
+                  : new Invocation("cas", key, List.of(latest, fresh)));
+
+  /** Clients read and write a few registers; for stores without compare-and-set. */
+  public static final Workload READ_WRITE =
+      new ObjectWorkload(
+          "read-write",
+          "reads and writes of a few registers, without compare-and-set",
+          new Register(),
+          READ,
+          (key, fresh, latest, seed) -> new Invocation("write", key, fresh));
+
+  /**
+   * Clients get, put, delete and compare-and-set several keys; finds deleted keys that reappear.
+   */
+  public static final Workload KEY_VALUE =
+      new ObjectWorkload(
+          "key-value",
+          "gets, puts, deletes and compare-and-sets of several keys",
+          new KeyValue(),
+          GET,
+          ObjectWorkloads::changeOfKeyValue);
+
+  /** Clients get, put and delete several keys; for stores without compare-and-set. */
+  public static final Workload READ_WRITE_DELETE =
+      new ObjectWorkload(
+          "read-write-delete",
+          "gets, puts and deletes of several keys, without compare-and-set",
+          new KeyValue(),
+          GET,
+          (key, fresh, latest, seed) ->
+              latest != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
+                  ? new Invocation("delete", key, null)
+                  : new Invocation("put", key, fresh));
+
+  /** Clients increment and read a few counters; finds lost and duplicate increments. */
+  public static final Workload COUNTER =
+      new ObjectWorkload(
+          "counter",
+          "increments and reads of a few counters",
+          new Counter(),
+          key -> on("counter", "read", key, null),
+          (key, fresh, latest, seed) -> on("counter", "add", key, 1L));
+
+  /**
+   * Clients add unique elements to a few sets, and read whole sets. Every later read shows a lost
+   * element.
+   */
+  public static final Workload SET =
+      new ObjectWorkload(
+          "set",
+          "adds to a few sets, and reads of whole sets",
+          new GrowOnlySet(),
+          key -> on("set", "read", key, null),
+          (key, fresh, latest, seed) -> on("set", "add", key, fresh));
+
+  /**
+   * Clients append unique values to a few lists, and read whole lists. Every later read shows a
+   * lost, duplicate or reordered append.
+   */
+  public static final Workload LIST_APPEND =
+      new ObjectWorkload(
+          "list-append",
+          "appends to a few lists, and reads of whole lists",
+          new ListAppend(),
+          key -> on("list", "read", key, null),
+          (key, fresh, latest, seed) -> on("list", "append", key, fresh));
+
+  /**
+   * Clients acquire, release and read a few locks; checks that a lock has at most one holder and
+   * that its fencing tokens grow.
+   */
+  public static final Workload LOCK =
+      new DeclaredWorkload(
+          "lock",
+          "a few locks with fencing tokens: acquire, release, read",
+          options -> LockOperationGenerator.of(options, /* reads= */ 0.3),
+          options ->
+              Generators.each(
+                  LongStream.range(0, options.keys())
+                      .mapToObj(LockOperationGenerator::read)
+                      .toList()),
+          options -> new Linearizability(new FencedLock()));
+
+  private ObjectWorkloads() {}
+
+  private static Workload register(String name, String remark) {
+    return new ObjectWorkload(
+        name,
+        "reads, writes and compare-and-sets of a few registers" + remark,
+        new CasRegister(),
+        READ,
+        (key, fresh, latest, seed) ->
+            seed.child("cas").flip() && latest != 0
+                ? new Invocation("cas", key, List.of(latest, fresh))
+                : new Invocation("write", key, fresh));
+  }
+
+  /** Draws a change: half are puts, a quarter deletes and a quarter compare-and-sets. */
+  private static Invocation changeOfKeyValue(long key, long fresh, long latest, Seed seed) {
+    if (latest == 0 || seed.child("put").flip()) {
+      return new Invocation("put", key, fresh);
+    }
+    return seed.child("delete").flip()
+        ? new Invocation("delete", key, null)
+        : new Invocation("cas", key, List.of(latest, fresh));
+  }
+
+  private static Invocation on(String object, String f, long key, @Nullable Long value) {
+    return new Invocation(f, key, value, Map.of("object", object));
+  }
+}

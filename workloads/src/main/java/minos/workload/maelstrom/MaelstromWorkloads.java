@@ -1,0 +1,136 @@
+package minos.workload.maelstrom;
+
+import static minos.workload.DeclaredWorkload.aggregate;
+import static minos.workload.DeclaredWorkload.drawn;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.function.Function;
+import minos.generate.Generator;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.run.Workload;
+import minos.run.Workload.Options;
+import minos.workload.DeclaredWorkload;
+import minos.workload.TransactionGenerator;
+
+/** The workloads that only programs for Maelstrom have. */
+public final class MaelstromWorkloads {
+  /** The time for the nodes to exchange their values before the final reads, as in Maelstrom. */
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+
+  /**
+   * Up to this number of operations, half of them are reads. Later fewer are, since each returns
+   * all values.
+   */
+  private static final double FREQUENT_READS = 5000;
+
+  private static final Invocation READ = new Invocation("read", null, null);
+
+  private static final Invocation GENERATE = new Invocation("generate", null, null);
+  private static final int PAYLOADS = 128;
+
+  public static final Workload ECHO =
+      new DeclaredWorkload(
+          "echo",
+          "payloads that a node must return unchanged (Maelstrom)",
+          drawn((number, seed) -> echo("Please echo " + seed.below(PAYLOADS))),
+          onceByEachClient(echo("Please echo the end")),
+          aggregate("echo"));
+
+  public static final Workload UNIQUE_IDS =
+      new DeclaredWorkload(
+          "unique-ids",
+          "ids that nodes generate must be unique (Maelstrom)",
+          options -> Generators.repeat(Generators.once(GENERATE)),
+          onceByEachClient(GENERATE),
+          aggregate("unique-ids"));
+
+  public static final Workload BROADCAST =
+      converging(
+              "broadcast",
+              "messages sent to one node must reach all nodes (Maelstrom)",
+              "broadcast",
+              MaelstromWorkloads::broadcasts)
+          .withSettings(
+              Map.of(
+                  BroadcastTopology.SETTING,
+                  "neighbors suggested to each node: grid, line, tree, tree2, tree3, tree4 or total"
+                      + " (default: grid)"));
+
+  public static final Workload G_SET =
+      converging(
+          "g-set",
+          "set elements added at one node must reach all nodes (Maelstrom)",
+          "broadcast",
+          drawn(gossip("add")));
+
+  public static final Workload G_COUNTER =
+      converging(
+          "g-counter",
+          "an eventually consistent counter that only grows (Maelstrom)",
+          "eventual-counter",
+          drawn(additions(0, 5)));
+
+  public static final Workload PN_COUNTER =
+      converging(
+          "pn-counter",
+          "an eventually consistent counter that grows and shrinks (Maelstrom)",
+          "eventual-counter",
+          drawn(additions(-5, 5)));
+
+  /** In the end, clients read all logs from their beginning. */
+  public static final Workload KAFKA =
+      new DeclaredWorkload(
+              "kafka",
+              "append-only logs that clients read from an offset (Maelstrom)",
+              LogOperationGenerator::of,
+              onceByEachClient(new Invocation("poll-all", null, null)),
+              aggregate("kafka"))
+          .withSettings(Map.of(TransactionGenerator.WRITES, TransactionGenerator.WRITES_MEANING))
+          .withPause(PAUSE);
+
+  private MaelstromWorkloads() {}
+
+  /**
+   * A workload that changes data at single nodes; after a pause, all nodes must have all changes.
+   */
+  private static DeclaredWorkload converging(
+      String name, String summary, String check, Function<Options, Generator> operations) {
+    Generator readAll = Generators.once(new Invocation("read-all", null, null));
+    return new DeclaredWorkload(name, summary, operations, options -> readAll, aggregate(check))
+        .withPause(PAUSE);
+  }
+
+  /** Creates an operation for each client, to check that every node answers again. */
+  private static Function<Options, Generator> onceByEachClient(Invocation invocation) {
+    return options -> Generators.each(Collections.nCopies(options.concurrency(), invocation));
+  }
+
+  private static Invocation echo(String payload) {
+    return new Invocation("echo", null, payload);
+  }
+
+  private static Generator broadcasts(Options options) {
+    BroadcastTopology unused =
+        BroadcastTopology.named(options.settings().text(BroadcastTopology.SETTING));
+    return drawn(gossip("broadcast")).apply(options);
+  }
+
+  /** Reads, and operations with this name that each send a new value. */
+  private static Generators.Draw gossip(String f) {
+    return (number, seed) ->
+        seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READS)
+            ? READ
+            : new Invocation(f, null, number);
+  }
+
+  /** Reads of a counter, and additions of a number from {@code least} up to {@code below}. */
+  private static Generators.Draw additions(int least, int below) {
+    return (number, seed) ->
+        seed.child("read").flip()
+            ? READ
+            : new Invocation("add", null, (long) least + seed.child("change").below(below - least));
+  }
+}

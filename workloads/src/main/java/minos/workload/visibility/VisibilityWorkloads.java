@@ -1,0 +1,192 @@
+package minos.workload.visibility;
+
+import static minos.workload.DeclaredWorkload.aggregate;
+import static minos.workload.DeclaredWorkload.drawn;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import minos.check.Checker;
+import minos.check.ComposedChecker;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.generate.Seed;
+import minos.run.Workload;
+import minos.run.Workload.Options;
+import minos.workload.DeclaredWorkload;
+
+/** The workloads that check whether clients see the changes of others whole and in order. */
+public final class VisibilityWorkloads {
+  private static final Map<String, Object> ACCOUNTS = Map.of("object", "bank");
+  private static final Invocation BALANCES = new Invocation("read", null, null, ACCOUNTS);
+
+  /** The accounts that pay; few, so that transfers conflict. */
+  private static final int PAYING = 5;
+
+  private static final int AMOUNT_MAX = 5;
+
+  private static final Map<String, Object> REGISTER = Map.of("object", "register");
+  private static final int KEYS_PER_GROUP = 3;
+  private static final int OPERATIONS_PER_GROUP = 9;
+
+  private static final Map<String, Object> COUNTERS = Map.of("object", "monotonic");
+
+  private static final Map<String, Object> WATCHED = Map.of("object", "watched");
+
+  /** Several clients ask for all changes in the end, since the server of one may lag behind. */
+  private static final int FINAL_WATCHES = 3;
+
+  /** The time before the final reads, for replicas that lag, as snapshot isolation lets them. */
+  private static final Duration PAUSE = Duration.ofSeconds(3);
+
+  /** Transfers between accounts that begin at 0, and reads of all balances. */
+  public static final Workload BANK =
+      new DeclaredWorkload(
+              "bank",
+              "transfers between accounts keep the total, and none is lost",
+              drawn(
+                  (number, seed) -> seed.child("read").flip() ? BALANCES : transfer(number, seed)),
+              options -> Generators.once(BALANCES),
+              asPromised("transfers"))
+          .withPause(PAUSE)
+          .onlyFor(VisibilityWorkloads::hasSnapshots);
+
+  /**
+   * Each key of a small group is written once, by a transaction of its own, while others read the
+   * whole group.
+   */
+  public static final Workload LONG_FORK =
+      new DeclaredWorkload(
+              "long-fork",
+              "no two transactions see two writes in opposite orders",
+              drawn((number, seed) -> stepOfGroup(number)),
+              options -> Generators.once(readOfGroup(0)),
+              VisibilityWorkloads::longForkChecker)
+          .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
+
+  /** Increments of single counters, and reads of all of them. */
+  public static final Workload MONOTONIC =
+      new DeclaredWorkload(
+              "monotonic",
+              "counters that only rise are never seen to fall",
+              options ->
+                  drawn((number, seed) -> incrementOrRead(seed, options.keys())).apply(options),
+              options -> Generators.once(readOfCounters(options.keys())),
+              aggregate("monotonic"))
+          .onlyFor(
+              promised -> promised.order() == Isolation.Order.REALTIME && hasSnapshots(promised));
+
+  /** Two transactions at once each insert a row for a key if they find none. */
+  public static final Workload ADYA_G2 =
+      new DeclaredWorkload(
+              "adya-g2",
+              "of two inserts that each look for the other's row, at most one succeeds",
+              options -> new InsertPairGenerator(0),
+              options -> Generators.once(InsertPairGenerator.read(0)),
+              asPromised("adya-g2"))
+          .onlyFor(promised -> promised.level() == Isolation.Level.SERIALIZABLE);
+
+  /** Writes of values that never repeat, and clients that watch all keys. */
+  public static final Workload WATCH =
+      new DeclaredWorkload(
+              "watch",
+              "every change arrives at each watch, once and in order, also after reconnecting",
+              options ->
+                  drawn((number, seed) -> writeOrWatch(number, seed, options.keys()))
+                      .apply(options),
+              options -> Generators.each(Collections.nCopies(FINAL_WATCHES, watch("watch-all"))),
+              aggregate("watch"))
+          .withPause(PAUSE);
+
+  public static final Workload REVISIONS =
+      new DeclaredWorkload(
+          "revisions",
+          "transactions, ranges, compactions and watches all show one history of revisions",
+          options -> drawn(new RevisionOperations(options.keys())).apply(options),
+          options -> Generators.each(RevisionOperations.FINAL_READS),
+          aggregate("watch"));
+
+  private VisibilityWorkloads() {}
+
+  private static boolean hasSnapshots(Isolation promised) {
+    return promised.level().compareTo(Isolation.Level.SNAPSHOT_ISOLATION) >= 0;
+  }
+
+  /** Chooses the form of a check that fits what a store promises. */
+  private static Function<Options, Checker> asPromised(String check) {
+    return options -> {
+      boolean inRealTime = options.isolation().order() == Isolation.Order.REALTIME;
+      return aggregate(inRealTime ? check + ":linearizable" : check).apply(options);
+    };
+  }
+
+  /**
+   * Half of them go to an account that only receives. Another one takes its place from time to
+   * time, so that few transfers of unknown outcome can make up for a lost one.
+   */
+  private static Invocation transfer(long number, Seed seed) {
+    long from = seed.child("from").below(PAYING);
+    long to =
+        seed.child("receiver").flip()
+            ? PAYING + (long) Math.sqrt((double) number) / 2
+            : (from + 1 + seed.child("to").below(PAYING - 1)) % PAYING;
+    return new Invocation(
+        "transfer",
+        null,
+        Map.of("from", from, "to", to, "amount", 1L + seed.child("amount").below(AMOUNT_MAX)),
+        ACCOUNTS);
+  }
+
+  /** A read follows each write, so that reads see some writes of a group, but not all. */
+  private static Invocation stepOfGroup(long number) {
+    long group = number / OPERATIONS_PER_GROUP;
+    long step = number % OPERATIONS_PER_GROUP;
+    List<?> write = List.of("w", group * KEYS_PER_GROUP + step / 2, 1L);
+    return step % 2 == 0 && step / 2 < KEYS_PER_GROUP
+        ? new Invocation("txn", null, List.of(write), REGISTER)
+        : readOfGroup(group);
+  }
+
+  private static Invocation readOfGroup(long group) {
+    return new Invocation(
+        "txn",
+        null,
+        LongStream.range(0, KEYS_PER_GROUP)
+            .mapToObj(key -> Arrays.asList("r", group * KEYS_PER_GROUP + key, null))
+            .toList(),
+        REGISTER);
+  }
+
+  /** Its transactions are ordinary ones, so all else that the store promises is checked, too. */
+  private static Checker longForkChecker(Options options) {
+    Checker forks = aggregate("long-fork:strict").apply(options);
+    return new ComposedChecker(
+        "long-fork", List.of(forks, new IsolationChecker(options.isolation())));
+  }
+
+  private static Invocation incrementOrRead(Seed seed, int keys) {
+    return seed.child("read").flip()
+        ? readOfCounters(keys)
+        : new Invocation("inc", null, (long) seed.child("counter").below(keys), COUNTERS);
+  }
+
+  private static Invocation readOfCounters(int keys) {
+    return new Invocation("read", null, LongStream.range(0, keys).boxed().toList(), COUNTERS);
+  }
+
+  private static Invocation writeOrWatch(long number, Seed seed, int keys) {
+    return seed.child("watch").flip()
+        ? watch("watch")
+        : new Invocation("write", (long) seed.child("key").below(keys), number + 1, WATCHED);
+  }
+
+  private static Invocation watch(String f) {
+    return new Invocation(f, null, null, WATCHED);
+  }
+}
