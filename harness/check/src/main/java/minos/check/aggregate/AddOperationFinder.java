@@ -1,5 +1,6 @@
 package minos.check.aggregate;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,40 +15,38 @@ import org.jspecify.annotations.Nullable;
  * element that nobody can have added by then.
  */
 final class AddOperationFinder {
-  private static final int NOBODY = -1;
-
-  /** The operations that added one element. */
-  static final class Element {
-    private int firstTried = NOBODY;
-    private int firstDone = NOBODY;
-    private boolean onlyFailures = true;
-
-    /** The operation that added the element and was acknowledged first. */
-    Optional<Integer> done() {
-      return firstDone == NOBODY ? Optional.empty() : Optional.of(firstDone);
-    }
-  }
-
   private final ObjectHistory part;
-  private final Map<Object, Element> elements = new LinkedHashMap<>();
+  private final Map<Object, Integer> firstTried = new LinkedHashMap<>();
+  private final Map<Object, Integer> firstDone = new HashMap<>();
+
+  /** The elements with an addition that did not fail. */
+  private final Set<Object> possible = new HashSet<>();
 
   AddOperationFinder(ObjectHistory part) {
     this.part = part;
   }
 
   void add(int operation) {
-    Element element = elements.computeIfAbsent(part.element(operation), none -> new Element());
-    element.firstTried = element.firstTried == NOBODY ? operation : element.firstTried;
-    element.onlyFailures &= part.isFailed(operation);
-    if (part.isOk(operation)
-        && (element.firstDone == NOBODY
-            || part.completed(operation) < part.completed(element.firstDone))) {
-      element.firstDone = operation;
+    Object element = part.element(operation);
+    firstTried.putIfAbsent(element, operation);
+    if (!part.isFailed(operation)) {
+      possible.add(element);
+    }
+    if (part.isOk(operation)) {
+      firstDone.merge(element, operation, part::earlierEnd);
     }
   }
 
-  Map<Object, Element> elements() {
-    return elements;
+  boolean wasTried(Object element) {
+    return firstTried.containsKey(element);
+  }
+
+  /** For each acknowledged element, in the order of the attempts, the addition that ended first. */
+  Map<Object, Integer> acknowledged() {
+    Map<Object, Integer> acknowledged = new LinkedHashMap<>(firstTried);
+    acknowledged.keySet().retainAll(firstDone.keySet());
+    acknowledged.putAll(firstDone);
+    return acknowledged;
   }
 
   /**
@@ -72,18 +71,15 @@ final class AddOperationFinder {
   }
 
   private Optional<Reason> objection(@Nullable Object found, int read) {
-    Element element = elements.get(found);
-    if (element == null) {
+    Integer tried = firstTried.get(found);
+    if (tried == null) {
       return Optional.of(Reason.of("which nobody ever added"));
     }
-    if (element.onlyFailures) {
-      return Optional.of(
-          Reason.of("but its add failed: %s").formatted(part.describe(element.firstTried)));
+    if (!possible.contains(found)) {
+      return Optional.of(Reason.of("but its add failed: %s").formatted(part.describe(tried)));
     }
-    return part.invoked(element.firstTried) > part.completed(read)
-        ? Optional.of(
-            Reason.of("but it was added only later: %s")
-                .formatted(part.describe(element.firstTried)))
+    return part.invoked(tried) > part.completed(read)
+        ? Optional.of(Reason.of("but it was added only later: %s").formatted(part.describe(tried)))
         : Optional.empty();
   }
 }

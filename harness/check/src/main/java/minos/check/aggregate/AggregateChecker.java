@@ -2,6 +2,7 @@ package minos.check.aggregate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Verdict;
@@ -11,16 +12,10 @@ import minos.history.Columns;
  * Runs an aggregate check on each object, such as a comparison of all added with all read elements.
  *
  * @param byKey whether objects are checked separately
+ * @param count checks one object; throws IllegalArgumentException if it does not know an operation
  */
-record AggregateChecker(String name, boolean byKey, Count count) implements Checker {
-
-  /** Checks one object. */
-  interface Count {
-    /**
-     * @throws IllegalArgumentException if the check does not know an operation
-     */
-    CheckFindings of(ObjectHistory part);
-  }
+record AggregateChecker(String name, boolean byKey, Function<ObjectHistory, CheckFindings> count)
+    implements Checker {
 
   @Override
   public Verdict check(Columns columns, Budget budget) {
@@ -40,7 +35,7 @@ record AggregateChecker(String name, boolean byKey, Count count) implements Chec
 
   private Verdict judge(String as, ObjectHistory part) {
     try {
-      return count.of(part).verdict(as);
+      return count.apply(part).verdict(as);
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(as, "Not checked: %s.".formatted(e.getMessage()));
     }

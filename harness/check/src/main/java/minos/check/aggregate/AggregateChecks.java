@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import minos.check.Checker;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.revision.WatchCheck;
@@ -225,8 +226,8 @@ public final class AggregateChecks {
 
   /** A check without options. */
   private static Entry plain(
-      String name, Scope scope, AggregateChecker.Count rule, String summary) {
-    return new Entry(name, scope, summary, List.of(), (part, options) -> rule.of(part));
+      String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
+    return new Entry(name, scope, summary, List.of(), (part, options) -> rule.apply(part));
   }
 
   /** A check whose only option is {@code strict}. */

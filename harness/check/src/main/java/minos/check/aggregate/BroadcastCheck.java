@@ -51,9 +51,9 @@ final class BroadcastCheck {
   }
 
   private void judge() {
-    added.elements().forEach((element, of) -> of.done().ifPresent(add -> known(element, add)));
+    added.acknowledged().forEach(this::known);
     List<FinalReads.Held> last = FinalReads.of(part);
-    boolean mayRepeat = !last.isEmpty() && !FinalReads.areOneOperation(part);
+    boolean mayRepeat = !last.isEmpty() && !part.has(FinalReads.READ_ALL);
     for (int read : reads) {
       List<?> list = part.list(read).orElseThrow();
       added.refuse(read, mayRepeat ? list.stream().distinct().toList() : list, tally);
@@ -69,10 +69,7 @@ final class BroadcastCheck {
   }
 
   private void known(Object element, int operation) {
-    knownBy.merge(
-        element,
-        operation,
-        (one, other) -> part.completed(one) <= part.completed(other) ? one : other);
+    knownBy.merge(element, operation, part::earlierEnd);
   }
 
   private void judge(FinalReads.Held held) {

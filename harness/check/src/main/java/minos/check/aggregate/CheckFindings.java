@@ -1,12 +1,18 @@
 package minos.check.aggregate;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.anomaly.graph.Cycle;
+import minos.check.anomaly.graph.CycleSearch;
+import minos.check.anomaly.graph.DependencyGraph;
+import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
@@ -104,5 +110,33 @@ public final class CheckFindings {
     Validity validity =
         !wrong.isEmpty() ? Validity.INVALID : unsure.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
     return new Verdict(validity, name, Reasons.of(reasons), List.of(), shown);
+  }
+
+  /**
+   * Adds a violation if operations must come before each other in a cycle.
+   *
+   * @param format with a place for the operations of a short cycle
+   * @param order its edges are of the kind {@link DependencyGraph#WR}
+   */
+  public void wrongIfCyclic(
+      String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
+    FilteredDependencyGraph graph =
+        new FilteredDependencyGraph(order.build(), DependencyGraph.WR, false);
+    for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).cycles(1)) {
+      List<Integer> cycle = found.transactions();
+      wrong(
+          Reason.of(format).formatted(Reason.join(", ", cycle.stream().map(describe).toList())),
+          Collections.max(cycle),
+          cycle.stream().mapToInt(Integer::intValue).toArray());
+    }
+  }
+
+  /** The successful reads in the order in which they ended; without any, the verdict is open. */
+  public List<Integer> requireReads() {
+    List<Integer> reads = part.okByEnd("read");
+    if (reads.isEmpty()) {
+      unsure("Not checked: no read completed.");
+    }
+    return reads;
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.check.proof.Reason;
 import minos.model.Counter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Jepsen's {@code counter} checker, which also allows negative additions here. The counter begins
@@ -75,10 +76,7 @@ final class CounterCheck {
   }
 
   private void judge(int read, Sum atStart) {
-    if (!(part.result(read) instanceof Long found)) {
-      throw part.wrong(
-          read, "a read of a counter returns a whole number, not " + part.result(read));
-    }
+    long found = count(part, read, part.result(read));
     judged++;
     long least = Math.addExact(atStart.up(), possible.down());
     long most = Math.addExact(atStart.down(), possible.up());
@@ -88,5 +86,12 @@ final class CounterCheck {
               .formatted(part.describe(read), found, least, most),
           read);
     }
+  }
+
+  static long count(ObjectHistory part, int read, @Nullable Object found) {
+    if (found instanceof Long number) {
+      return number;
+    }
+    throw part.wrong(read, "a read of a counter returns a whole number, not " + found);
   }
 }

@@ -11,30 +11,22 @@ final class EchoCheck {
   private EchoCheck() {}
 
   static CheckFindings of(ObjectHistory part) {
+    part.each("echo", List.of("echo"), operation -> {});
     CheckFindings tally = new CheckFindings(part);
-    int[] judged = {0};
-    part.each(
-        "echo",
-        List.of("echo"),
-        operation -> {
-          if (!part.isOk(operation)) {
-            return;
-          }
-          judged[0]++;
-          if (!isEchoed(part.argument(operation), part.result(operation))) {
-            tally.wrong(
-                Reason.of("%s sent %s, but got %s back.")
-                    .formatted(
-                        part.describe(operation), part.argument(operation), part.result(operation)),
-                operation);
-          }
-        });
-    if (judged[0] == 0) {
-      tally.unsure("Not checked: no echo came back.");
+    int[] answered = part.operations().filter(part::isOk).toArray();
+    for (int echo : answered) {
+      if (!isEchoed(part.argument(echo), part.result(echo))) {
+        tally.wrong(
+            Reason.of("%s sent %s, but got %s back.")
+                .formatted(part.describe(echo), part.argument(echo), part.result(echo)),
+            echo);
+      }
     }
     long unanswered =
         part.operations().filter(echo -> part.hasEnded(echo) && !part.isOk(echo)).count();
-    if (judged[0] > 0 && unanswered > 0) {
+    if (answered.length == 0) {
+      tally.unsure("Not checked: no echo came back.");
+    } else if (unanswered > 0) {
       tally.note(
           "%,d of the echoes got no answer or an error. Maelstrom counts that as a violation."
               .formatted(unanswered));

@@ -4,7 +4,6 @@ import java.math.BigInteger;
 import java.util.List;
 import minos.check.proof.Reason;
 import minos.model.Counter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that every node has the sum of all additions in the end. The counter begins at 0, and
@@ -82,7 +81,7 @@ final class EventualCounterCheck {
     if (part.f(read).equals(FinalReads.READ_ALL)) {
       return;
     }
-    long found = number(read, part.result(read));
+    long found = CounterCheck.count(part, read, part.result(read));
     if (found < least || found > most) {
       tally.wrong(
           Reason.of("%s found %,d, but the additions begun by then sum up to between %,d and %,d.")
@@ -97,7 +96,7 @@ final class EventualCounterCheck {
       return;
     }
     for (FinalReads.Held held : last) {
-      long found = number(held.read(), held.value());
+      long found = CounterCheck.count(part, held.read(), held.value());
       long above = found - certain - doubtfulLeast;
       if (above < 0 || above >= doubtful.bitLength() || !doubtful.testBit((int) above)) {
         tally.wrong(
@@ -113,12 +112,5 @@ final class EventualCounterCheck {
         ? ""
         : ", and with those of unknown outcome to between %,d and %,d"
             .formatted(certain + doubtfulLeast, certain + doubtfulLeast + doubtful.bitLength() - 1);
-  }
-
-  private long number(int read, @Nullable Object found) {
-    if (found instanceof Long number) {
-      return number;
-    }
-    throw part.wrong(read, "a read of a counter returns a whole number, not " + found);
   }
 }

@@ -36,18 +36,12 @@ public final class FinalReads {
   /** What the final reads found; empty if none of them completed. */
   static List<Held> of(ObjectHistory part) {
     List<Held> held = new ArrayList<>();
-    if (areOneOperation(part)) {
-      part.operations()
-          .filter(read -> part.isOk(read) && part.f(read).equals(READ_ALL))
-          .max()
-          .ifPresent(read -> addNodes(part, read, held));
+    if (part.has(READ_ALL)) {
+      part.named(READ_ALL).filter(part::isOk).max().ifPresent(read -> addNodes(part, read, held));
       return held;
     }
     int[] marked =
-        part.operations()
-            .filter(
-                read -> part.f(read).equals("read") && Boolean.TRUE.equals(part.field(read, MARK)))
-            .toArray();
+        part.named("read").filter(read -> Boolean.TRUE.equals(part.field(read, MARK))).toArray();
     Arrays.stream(marked.length > 0 ? marked : afterPause(part))
         .filter(part::isOk)
         .forEach(read ->
@@ -57,11 +51,6 @@ public final class FinalReads {
                     "The node of process " + part.columns().process(read),
                     part.result(read))));
     return held;
-  }
-
-  /** Whether the history has Minos' {@code read-all}. */
-  static boolean areOneOperation(ObjectHistory part) {
-    return part.operations().anyMatch(operation -> part.f(operation).equals(READ_ALL));
   }
 
   private static void addNodes(ObjectHistory part, int read, List<Held> held) {

@@ -1,7 +1,9 @@
 package minos.check.aggregate;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -39,6 +41,24 @@ public record ObjectHistory(Columns columns, int[] events) {
   /** All operations in order of invocation. */
   public IntStream operations() {
     return Arrays.stream(events).filter(event -> (event & 1) == 0).map(event -> event >> 1);
+  }
+
+  /** The operations with this name, in order of invocation. */
+  public IntStream named(String f) {
+    return operations().filter(operation -> f(operation).equals(f));
+  }
+
+  public boolean has(String f) {
+    return named(f).findAny().isPresent();
+  }
+
+  /** For each element, the first {@code write} of it that did not fail, or else the last one. */
+  public Map<Object, Integer> writes() {
+    Map<Object, Integer> writes = new HashMap<>();
+    named("write")
+        .forEach(write ->
+            writes.merge(element(write), write, (one, other) -> isFailed(one) ? other : one));
+    return writes;
   }
 
   /** The successful operations with this name, in the order in which they ended. */
@@ -94,6 +114,11 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   public int completed(int operation) {
     return columns.completed(operation);
+  }
+
+  /** Of two operations that have ended, the one that ended first. */
+  int earlierEnd(int one, int other) {
+    return completed(one) <= completed(other) ? one : other;
   }
 
   public Operation operation(int operation) {

@@ -1,51 +1,39 @@
 package minos.check.aggregate;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import minos.check.proof.Reason;
-import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that depend only on the outcomes of operations. */
 final class OutcomeChecks {
   private OutcomeChecks() {}
 
-  private static final class Counts {
-    private int ok;
-    private int fail;
-    private int info;
-  }
-
   /**
    * Runs Jepsen's check {@code stats}: each kind of operation must have succeeded at least once.
    */
   static CheckFindings stats(ObjectHistory part) {
-    Map<String, Counts> byF = new TreeMap<>();
-    part.operations()
-        .forEach(operation -> {
-          Counts counts = byF.computeIfAbsent(part.f(operation), none -> new Counts());
-          counts.ok += part.isOk(operation) ? 1 : 0;
-          counts.fail += part.isFailed(operation) ? 1 : 0;
-          counts.info += part.isUnknown(operation) && part.hasEnded(operation) ? 1 : 0;
-        });
+    Map<String, List<Integer>> byF =
+        part.operations()
+            .filter(part::hasEnded)
+            .boxed()
+            .collect(Collectors.groupingBy(part::f, TreeMap::new, Collectors.toList()));
     CheckFindings tally = new CheckFindings(part);
-    if (byF.values().stream().allMatch(counts -> counts.ok + counts.fail + counts.info == 0)) {
+    if (byF.isEmpty()) {
       tally.unsure("Not checked: no operation ended.");
     }
-    byF.forEach((f, counts) -> {
-      if (counts.ok == 0 && counts.fail + counts.info > 0) {
+    byF.forEach((f, ended) -> {
+      if (ended.stream().noneMatch(part::isOk)) {
+        long failed = ended.stream().filter(part::isFailed).count();
         tally.wrong(
             "No %s succeeded: %,d failed, and %,d have an unknown outcome."
-                .formatted(f, counts.fail, counts.info));
+                .formatted(f, failed, ended.size() - failed));
       }
     });
     return tally;
-  }
-
-  private static final class Thrown {
-    private int count;
-    private Reason example = Reason.of();
   }
 
   /**
@@ -56,22 +44,20 @@ final class OutcomeChecks {
    *     exception may have recorded a wrong outcome
    */
   static CheckFindings exceptions(ObjectHistory part, boolean strict) {
-    Map<String, Thrown> byType = new TreeMap<>();
-    part.operations()
-        .forEach(operation ->
-            part.operation(operation)
-                .completion()
-                .map(Op::extra)
-                .map(extra -> extra.get("exception"))
-                .ifPresent(exception -> {
-                  Thrown thrown = byType.computeIfAbsent(type(exception), none -> new Thrown());
-                  thrown.example = thrown.count++ == 0 ? part.describe(operation) : thrown.example;
-                }));
+    Map<String, List<Integer>> byType = new TreeMap<>();
+    for (int operation : part.operations().filter(part::hasEnded).toArray()) {
+      Object exception = part.columns().furtherFields(part.completed(operation)).get("exception");
+      if (exception != null) {
+        byType.computeIfAbsent(type(exception), none -> new ArrayList<>()).add(operation);
+      }
+    }
     CheckFindings tally = new CheckFindings(part);
     byType.forEach((type, thrown) -> {
+      int count = thrown.size();
       Reason sentence =
           Reason.of("Clients threw %s %,d %s, first in %s.")
-              .formatted(type, thrown.count, thrown.count == 1 ? "time" : "times", thrown.example);
+              .formatted(
+                  type, count, count == 1 ? "time" : "times", part.describe(thrown.getFirst()));
       if (strict) {
         tally.unsure(sentence);
       } else {

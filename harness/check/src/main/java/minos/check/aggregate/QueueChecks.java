@@ -1,6 +1,7 @@
 package minos.check.aggregate;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -174,13 +175,9 @@ final class QueueChecks {
       empty = foundEmpty(operation) ? Math.max(empty, part.invoked(operation)) : empty;
     }
     List<Object> lost = new ArrayList<>();
-    lastIn
-        .keySet()
-        .forEach(element -> {
-          for (int copy = balance.getOrDefault(element, 0); copy > 0; copy--) {
-            lost.add(element);
-          }
-        });
+    for (Object element : lastIn.keySet()) {
+      lost.addAll(Collections.nCopies(Math.max(0, balance.getOrDefault(element, 0)), element));
+    }
     if (crashedDrain) {
       tally.unsure("A drain has an unknown outcome, so it is unknown which elements it took.");
     } else if (needsProof && !lost.isEmpty()) {

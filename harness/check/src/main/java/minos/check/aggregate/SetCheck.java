@@ -1,7 +1,6 @@
 package minos.check.aggregate;
 
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,55 +14,48 @@ import minos.check.proof.Reason;
 final class SetCheck {
   private static final List<String> KNOWN = List.of("add", "read");
 
-  private SetCheck() {}
+  private final ObjectHistory part;
+  private final AddOperationFinder added;
+  private final CheckFindings tally;
+
+  private SetCheck(ObjectHistory part, boolean strict) {
+    this.part = part;
+    this.added = new AddOperationFinder(part);
+    this.tally = new CheckFindings(part, strict);
+  }
 
   /**
    * @param strict whether every read is checked against the additions by then
    */
   static CheckFindings of(ObjectHistory part, boolean strict) {
-    AddOperationFinder added = new AddOperationFinder(part);
-    part.each(
-        "set",
-        KNOWN,
-        operation -> {
-          if (part.f(operation).equals("add")) {
-            added.add(operation);
-          }
-        });
-    CheckFindings tally = new CheckFindings(part, strict);
-    List<Integer> reads = part.okByEnd("read");
-    if (reads.isEmpty()) {
-      tally.unsure("Not checked: no read completed.");
-      return tally;
+    part.each("set", KNOWN, operation -> {});
+    SetCheck set = new SetCheck(part, strict);
+    part.named("add").forEach(set.added::add);
+    List<Integer> reads = set.tally.requireReads();
+    if (!reads.isEmpty()) {
+      set.judge(reads);
     }
+    return set.tally;
+  }
+
+  private void judge(List<Integer> reads) {
     int last = reads.getLast();
     if (part.list(last).isEmpty()) {
       tally.unsure(
           Reason.of("Not checked: the last read, %s, found nil.").formatted(part.describe(last)));
-      return tally;
+      return;
     }
     Set<Object> found = new HashSet<>(part.list(last).get());
-    lost(part, added, last, found, tally);
-    boolean unexpected = unexpected(part, added, last, found, tally);
+    lost(last, found);
+    boolean unexpected = unexpected(last, found);
     for (int read : unexpected ? reads.subList(0, reads.size() - 1) : reads) {
       added.refuse(read, part.list(read).orElse(List.of()), tally);
     }
-    return tally;
   }
 
-  private static void lost(
-      ObjectHistory part,
-      AddOperationFinder added,
-      int read,
-      Set<Object> found,
-      CheckFindings tally) {
-    Map<Object, Integer> lost = new LinkedHashMap<>();
-    added
-        .elements()
-        .forEach((element, of) ->
-            of.done()
-                .filter(add -> !found.contains(element))
-                .ifPresent(add -> lost.put(element, add)));
+  private void lost(int read, Set<Object> found) {
+    Map<Object, Integer> lost = added.acknowledged();
+    lost.keySet().removeAll(found);
     if (lost.isEmpty()) {
       return;
     }
@@ -85,14 +77,8 @@ final class SetCheck {
         first);
   }
 
-  private static boolean unexpected(
-      ObjectHistory part,
-      AddOperationFinder added,
-      int read,
-      Set<Object> found,
-      CheckFindings tally) {
-    List<Object> unexpected =
-        found.stream().filter(element -> !added.elements().containsKey(element)).toList();
+  private boolean unexpected(int read, Set<Object> found) {
+    List<Object> unexpected = found.stream().filter(element -> !added.wasTried(element)).toList();
     if (!unexpected.isEmpty()) {
       tally.wrong(
           Reason.of("The last read, %s, found %s that nobody tried to add.")

@@ -34,8 +34,7 @@ final class TransfersCheck {
    */
   static CheckFindings of(ObjectHistory part, boolean inRealTime) {
     TransfersCheck check = new TransfersCheck(part);
-    List<Integer> transfers =
-        part.operations().filter(it -> part.f(it).equals("transfer")).boxed().toList();
+    List<Integer> transfers = part.named("transfer").boxed().toList();
     Map<Long, List<Integer>> received =
         transfers.stream()
             .collect(

@@ -1,6 +1,5 @@
 package minos.check.aggregate;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,36 +12,24 @@ final class UniqueIdsCheck {
 
   private UniqueIdsCheck() {}
 
-  private record Id(@Nullable Object value) {}
-
   static CheckFindings of(ObjectHistory part) {
-    Map<Id, Integer> first = new HashMap<>();
-    List<Reason> again = new ArrayList<>();
+    part.each("unique-ids", List.of("generate"), operation -> {});
     CheckFindings tally = new CheckFindings(part);
-    part.each(
-        "unique-ids",
-        List.of("generate"),
-        operation -> {
-          if (!part.isOk(operation)) {
-            return;
-          }
-          Integer before = first.putIfAbsent(new Id(part.result(operation)), operation);
-          if (before == null) {
-            return;
-          }
-          Reason words =
-              Reason.of("%s returned %s, like %s.")
-                  .formatted(
-                      part.describe(operation), part.result(operation), part.describe(before));
-          again.add(words);
-          if (again.size() <= SHOWN_MAX) {
-            tally.wrong(words, operation, before);
-          }
-        });
-    if (again.size() > SHOWN_MAX) {
+    Map<@Nullable Object, Integer> first = new HashMap<>();
+    int again = 0;
+    for (int operation : part.operations().filter(part::isOk).toArray()) {
+      Integer before = first.putIfAbsent(part.result(operation), operation);
+      if (before != null && ++again <= SHOWN_MAX) {
+        tally.wrong(
+            Reason.of("%s returned %s, like %s.")
+                .formatted(part.describe(operation), part.result(operation), part.describe(before)),
+            operation,
+            before);
+      }
+    }
+    if (again > SHOWN_MAX) {
       tally.wrong(
-          "%,d results repeat an id; there are %,d different ids."
-              .formatted(again.size(), first.size()));
+          "%,d results repeat an id; there are %,d different ids.".formatted(again, first.size()));
     }
     if (first.isEmpty()) {
       tally.unsure("Not checked: no id was generated.");

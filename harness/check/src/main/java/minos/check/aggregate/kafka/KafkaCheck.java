@@ -1,6 +1,5 @@
 package minos.check.aggregate.kafka;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.aggregate.OperationGraph;
+import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,7 @@ public final class KafkaCheck {
   private final Map<Integer, Map<String, KafkaSteps.Message>> lastPolled = new HashMap<>();
 
   /** Leads from each transaction that sent a message to those that polled it. */
-  private final OperationGraph deliveries;
+  private final DependencyGraph.Builder deliveries;
 
   /** Whether the broker moves logs between clients, which then go on from the committed offset. */
   private final boolean hasGroups;
@@ -62,12 +61,8 @@ public final class KafkaCheck {
     this.part = part;
     this.findings = new CheckFindings(part);
     steps = new KafkaSteps(part);
-    hasGroups = has(SUBSCRIBE);
-    deliveries = new OperationGraph(has(KafkaSteps.TXN) ? part.columns().size() : 0);
-  }
-
-  private boolean has(String f) {
-    return part.operations().anyMatch(operation -> part.f(operation).equals(f));
+    hasGroups = part.has(SUBSCRIBE);
+    deliveries = new DependencyGraph.Builder(part.has(KafkaSteps.TXN) ? part.columns().size() : 0);
   }
 
   public static CheckFindings of(ObjectHistory part) {
@@ -79,9 +74,12 @@ public final class KafkaCheck {
     part.operations().filter(part::isUnknown).forEach(check::placeIfCommitted);
     part.operations().forEach(check::placeAbortedPolls);
     part.operations().filter(part::isOk).forEach(check::follow);
-    check.checkCycles();
+    check.findings.wrongIfCyclic(
+        "Each of these polled a message of the one before it, and the first one of the last (G1c):"
+            + " %s.",
+        check.deliveries, part::describe);
     part.operations().filter(part::isOk).forEach(check::checkNotEarly);
-    new KafkaLossCheck(part, check.findings).check(check.logs.values());
+    new KafkaLossCheck(part, check.steps, check.findings).check(check.logs.values());
     return check.findings;
   }
 
@@ -165,7 +163,7 @@ public final class KafkaCheck {
       findings.wrong(
           Reason.of(returned(message), ", which it had sent itself and not yet committed."), poll);
     } else if (part.f(poll).equals(KafkaSteps.TXN)) {
-      deliveries.edge(send.get(), poll);
+      deliveries.edge(send.get(), poll, DependencyGraph.WR, 0);
     }
   }
 
@@ -214,19 +212,6 @@ public final class KafkaCheck {
   private Reason returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
     return Reason.of("%s returned offset %d of log %s after offset %d")
         .formatted(part.describe(message.operation()), message.at(), message.log(), before.at());
-  }
-
-  private void checkCycles() {
-    List<Integer> cycle = deliveries.cycle();
-    if (!cycle.isEmpty()) {
-      findings.wrong(
-          Reason.of(
-                  "Each of these polled a message of the one before it, and the first one of the"
-                      + " last (G1c): %s.")
-              .formatted(Reason.join(", ", cycle.stream().map(part::describe).toList())),
-          Collections.max(cycle),
-          cycle.stream().mapToInt(Integer::intValue).toArray());
-    }
   }
 
   /** Checks that an operation polled no message whose send began only after it. */

@@ -11,16 +11,7 @@ import minos.check.aggregate.kafka.KafkaSteps.Message;
 import minos.check.proof.Reason;
 
 /** Checks that the logs still have, in the end, every message that was acknowledged or polled. */
-final class KafkaLossCheck {
-  private final ObjectHistory part;
-  private final KafkaSteps steps;
-  private final CheckFindings findings;
-
-  KafkaLossCheck(ObjectHistory part, CheckFindings findings) {
-    this.part = part;
-    this.steps = new KafkaSteps(part);
-    this.findings = findings;
-  }
+record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findings) {
 
   void check(Collection<KafkaLog> logs) {
     if (logs.stream().allMatch(log -> log.messages().isEmpty())) {

@@ -1,6 +1,5 @@
 package minos.check.aggregate.visibility;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,18 +21,8 @@ public final class CausalReverseCheck {
    */
   public static CheckFindings of(ObjectHistory part, boolean strict) {
     CheckFindings findings = new CheckFindings(part, strict);
-    Map<Object, Integer> writes = new HashMap<>();
-    part.each(
-        "causal-reverse",
-        List.of("write", "read"),
-        operation -> {
-          if (part.f(operation).equals("write")) {
-            writes.merge(
-                part.element(operation),
-                operation,
-                (one, other) -> part.isFailed(one) ? other : one);
-          }
-        });
+    part.each("causal-reverse", List.of("write", "read"), operation -> {});
+    Map<Object, Integer> writes = part.writes();
     List<Integer> acknowledged = part.okByEnd("write");
     for (int read : part.okByEnd("read")) {
       Set<Object> found = new HashSet<>(part.list(read).orElse(List.of()));

@@ -1,6 +1,5 @@
 package minos.check.aggregate.visibility;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,14 +42,8 @@ public final class DirtyReadCheck {
   }
 
   private static void checkRows(ObjectHistory part, CheckFindings findings) {
-    Map<Object, Integer> writes = new HashMap<>();
-    part.operations()
-        .filter(write -> part.f(write).equals("write"))
-        .forEach(write ->
-            writes.merge(
-                part.element(write), write, (one, other) -> part.isFailed(one) ? other : one));
-    List<Integer> reads = part.okByEnd("read");
-    for (int read : reads) {
+    Map<Object, Integer> writes = part.writes();
+    for (int read : findings.requireReads()) {
       List<?> values = part.list(read).orElse(List.of()).stream().distinct().toList();
       for (Object value : values) {
         Integer write = writes.get(value);
@@ -68,9 +61,6 @@ public final class DirtyReadCheck {
                 .formatted(part.describe(read), values),
             read);
       }
-    }
-    if (reads.isEmpty()) {
-      findings.unsure("Not checked: no read completed.");
     }
   }
 

@@ -2,7 +2,6 @@ package minos.check.aggregate.visibility;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.aggregate.OperationGraph;
+import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +37,9 @@ public final class MonotonicCheck {
 
   public static CheckFindings of(ObjectHistory part) {
     MonotonicCheck check = new MonotonicCheck(part);
-    boolean hasRows = part.operations().anyMatch(operation -> part.f(operation).equals("add"));
+    boolean hasRows = part.has("add");
     part.each("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
-    List<Integer> reads = part.okByEnd("read");
-    if (reads.isEmpty()) {
-      check.findings.unsure("Not checked: no read completed.");
-    }
+    List<Integer> reads = check.findings.requireReads();
     if (!hasRows) {
       check.checkCounters();
     } else if (!reads.isEmpty()) {
@@ -53,17 +49,17 @@ public final class MonotonicCheck {
   }
 
   private void checkCounters() {
-    OperationGraph graph = new OperationGraph(part.columns().size());
+    DependencyGraph.Builder graph = new DependencyGraph.Builder(part.columns().size());
     Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
     int ended = graph.joint();
     for (int event : part.events()) {
       int operation = event >> 1;
       if (part.isOk(operation) && (event & 1) == 0) {
-        graph.edge(ended, operation);
+        graph.edge(ended, operation, DependencyGraph.WR, 0);
       } else if (part.isOk(operation)) {
         int next = graph.joint();
-        graph.edge(ended, next);
-        graph.edge(operation, next);
+        graph.edge(ended, next, DependencyGraph.WR, 0);
+        graph.edge(operation, next, DependencyGraph.WR, 0);
         ended = next;
         counters(operation)
             .forEach((key, value) ->
@@ -78,30 +74,16 @@ public final class MonotonicCheck {
       for (List<Integer> operations : byValue.values()) {
         int next = graph.joint();
         for (int operation : operations) {
-          graph.edge(lower, operation);
-          graph.edge(operation, next);
+          graph.edge(lower, operation, DependencyGraph.WR, 0);
+          graph.edge(operation, next, DependencyGraph.WR, 0);
         }
         lower = next;
       }
     }
-    report(graph.cycle());
-  }
-
-  private void report(List<Integer> cycle) {
-    if (!cycle.isEmpty()) {
-      findings.wrong(
-          Reason.of(
-                  "A counter fell. Each of these found a lower value than the next or ended before"
-                      + " it began, and so did the last one with the first: %s.")
-              .formatted(
-                  Reason.join(
-                      ", ",
-                      cycle.stream()
-                          .map(one -> Reason.of(part.describe(one), " with ", counters(one)))
-                          .toList())),
-          Collections.max(cycle),
-          cycle.stream().mapToInt(Integer::intValue).toArray());
-    }
+    findings.wrongIfCyclic(
+        "A counter fell. Each of these found a lower value than the next or ended before it began,"
+            + " and so did the last one with the first: %s.",
+        graph, one -> Reason.of(part.describe(one), " with ", counters(one)));
   }
 
   private Map<Object, Long> counters(int operation) {
@@ -138,9 +120,8 @@ public final class MonotonicCheck {
     }
     Set<BigDecimal> found =
         rows.stream().map(row -> number(read, row, VALUE)).collect(Collectors.toSet());
-    part.operations()
-        .filter(
-            add -> part.f(add).equals("add") && !part.isUnknown(add) && part.result(add) != null)
+    part.named("add")
+        .filter(add -> !part.isUnknown(add) && part.result(add) != null)
         .filter(add -> part.isFailed(add) || part.completed(add) < part.invoked(read))
         .filter(add -> part.isOk(add) != found.contains(number(add, part.result(add), VALUE)))
         .forEach(add ->

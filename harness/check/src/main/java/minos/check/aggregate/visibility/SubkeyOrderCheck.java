@@ -19,8 +19,7 @@ public final class SubkeyOrderCheck {
   public static CheckFindings of(ObjectHistory part) {
     part.each("sequential", List.of("write", "read"), operation -> {});
     CheckFindings findings = new CheckFindings(part);
-    List<Integer> reads = part.okByEnd("read");
-    for (int read : reads) {
+    for (int read : findings.requireReads()) {
       List<?> subkeys =
           subkeys(part.result(read))
               .orElseThrow(() ->
@@ -34,9 +33,7 @@ public final class SubkeyOrderCheck {
             read);
       }
     }
-    if (reads.isEmpty()) {
-      findings.unsure("Not checked: no read completed.");
-    }
+
     return findings;
   }
 

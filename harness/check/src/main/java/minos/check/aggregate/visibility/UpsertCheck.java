@@ -29,8 +29,7 @@ public final class UpsertCheck {
     }
     // Without an acknowledged upsert, the first read tells the id that one of unknown outcome made.
     Object id = first < 0 ? null : part.result(first);
-    boolean mayExist =
-        part.operations().anyMatch(one -> part.f(one).equals("upsert") && !part.isFailed(one));
+    boolean mayExist = part.named("upsert").anyMatch(one -> !part.isFailed(one));
     for (int read : part.okByEnd("read")) {
       List<?> ids = part.list(read).orElse(List.of());
       id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
