@@ -14,7 +14,6 @@ import minos.gallery.fetch.StorePackages;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
-import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
 /**
@@ -54,7 +53,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
   /**
    * @param file name for messages
    */
-  static GalleryStore read(String file, String text, Path folder) throws MalformedYamlException {
+  static GalleryStore read(String file, String text, Path folder) {
     YamlFields root =
         YamlFields.of(
             file,
@@ -65,19 +64,15 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return new GalleryFileParser(root, folder).store();
   }
 
-  private GalleryStore store() throws MalformedYamlException {
+  private GalleryStore store() {
     List<GalleryVersion> versions = new ArrayList<>();
     for (YamlFields part : root.parts(VERSIONS)) {
       Map<String, YamlFields> named = new LinkedHashMap<>();
-      for (Map.Entry<String, YamlNode.Entry> each : part.mapping().keys().entrySet()) {
-        String name = each.getKey();
-        named.put(name, root.part(name, each.getValue().value()));
-      }
-      for (Map.Entry<String, YamlFields> each : named.entrySet()) {
-        YamlFields keys = each.getValue();
-        YamlFields original = named.getOrDefault(withoutVariant(each.getKey()), keys);
-        versions.add(version(each.getKey(), keys, namesPackages(keys) ? keys : original));
-      }
+      part.keys().forEach(name -> named.put(name, part.part(name)));
+      named.forEach((name, keys) -> {
+        YamlFields original = named.getOrDefault(withoutVariant(name), keys);
+        versions.add(version(name, keys, namesPackages(keys) ? keys : original));
+      });
     }
     if (versions.isEmpty()) {
       throw root.error(VERSIONS, "is missing; add one, such as '1.0: {debian: store}'");
@@ -97,14 +92,13 @@ record GalleryFileParser(YamlFields root, Path folder) {
   }
 
   private static boolean namesPackages(YamlFields keys) {
-    return Stream.of(DEBIAN, MAVEN, NPM, CONDA).anyMatch(key -> keys.node(key).isPresent());
+    return Stream.of(DEBIAN, MAVEN, NPM, CONDA).anyMatch(keys::has);
   }
 
   /**
    * @param packages the keys that name the packages; for a variant, those of the original version
    */
-  private GalleryVersion version(String name, YamlFields keys, YamlFields packages)
-      throws MalformedYamlException {
+  private GalleryVersion version(String name, YamlFields keys, YamlFields packages) {
     keys.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
     List<String> debian = packages.texts(DEBIAN);
     if (!debian.isEmpty() && packages.text(RELEASE).isEmpty()) {
@@ -140,16 +134,16 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return version.replaceFirst("-.*", "");
   }
 
-  private String described(YamlFields keys, String file) throws MalformedYamlException {
+  private String described(YamlFields keys, String file) {
     if (!Files.isRegularFile(folder.resolve(file))) {
-      YamlFields place = keys.node(DESCRIPTION).isPresent() ? keys : root;
+      YamlFields place = keys.has(DESCRIPTION) ? keys : root;
       throw place.error(DESCRIPTION, "is '" + file + "', which is not in the same folder");
     }
     return file;
   }
 
-  private static List<String> matching(YamlFields keys, String key, Pattern pattern, String example)
-      throws MalformedYamlException {
+  private static List<String> matching(
+      YamlFields keys, String key, Pattern pattern, String example) {
     List<String> texts = keys.texts(key);
     for (String text : texts) {
       if (!pattern.matcher(text).matches()) {
@@ -159,19 +153,9 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return texts;
   }
 
-  private GalleryBug bug(YamlFields part, List<String> versions) throws MalformedYamlException {
+  private GalleryBug bug(YamlFields part, List<String> versions) {
     part.requireKnownKeys(
-        List.of(
-            VERSION,
-            "violation",
-            "shows",
-            "fixed",
-            "report",
-            RUN,
-            "needs",
-            ATTEMPTS,
-            CLEAN,
-            "quick"));
+        VERSION, "violation", "shows", "fixed", "report", RUN, "needs", ATTEMPTS, CLEAN, "quick");
     String version = known(part, part.required(VERSION, versions.getFirst()), versions);
     Map<String, String> options = texts(part, RUN);
     List<String> shows = part.texts("shows");
@@ -192,8 +176,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
   }
 
   private static GalleryBug.CleanRun clean(
-      YamlFields part, String version, Map<String, String> options, List<String> versions)
-      throws MalformedYamlException {
+      YamlFields part, String version, Map<String, String> options, List<String> versions) {
     List<YamlFields> parts = part.parts(CLEAN);
     if (parts.isEmpty()) {
       throw part.error(CLEAN, "is missing; add a run without the bug: {version: 2.0}");
@@ -206,8 +189,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
         known(clean, clean.text(VERSION).orElse(version), versions), combined);
   }
 
-  private static String known(YamlFields part, String version, List<String> versions)
-      throws MalformedYamlException {
+  private static String known(YamlFields part, String version, List<String> versions) {
     if (!versions.contains(version)) {
       throw part.error(
           VERSION, "is an " + ClosestMatch.unknownMessage("version", version, versions));
@@ -215,22 +197,19 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return version;
   }
 
-  private static Map<String, String> texts(YamlFields part, String key)
-      throws MalformedYamlException {
+  private static Map<String, String> texts(YamlFields part, String key) {
     Map<String, String> options = new LinkedHashMap<>();
     for (YamlFields run : part.parts(key)) {
-      for (String option : run.mapping().keys().keySet()) {
+      for (String option : run.keys()) {
         options.put(option, String.join(",", run.texts(option)));
       }
     }
     return options;
   }
 
-  private static int count(YamlFields part, String key, int usual) throws MalformedYamlException {
-    String text = part.text(key).orElse(String.valueOf(usual));
-    if (!text.matches("[1-9]\\d?")) {
-      throw part.error(key, "is '" + text + "'; expected a number from 1 to 99");
-    }
-    return Integer.parseInt(text);
+  private static int count(YamlFields part, String key, int usual) {
+    return part.matching(key, "[1-9]\\d?", "expected a number from 1 to 99")
+        .map(Integer::parseInt)
+        .orElse(usual);
   }
 }

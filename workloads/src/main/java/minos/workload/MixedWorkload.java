@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.ComposedChecker;
@@ -53,29 +55,28 @@ public final class MixedWorkload implements Workload {
 
   @Override
   public Generator generator(Options options) {
-    List<Generator> parts = new ArrayList<>();
-    for (int kind = 0; kind < KINDS.size(); kind++) {
-      parts.add(new Renumbered(kind, KINDS.get(kind).generator(part(options, kind))));
-    }
+    List<Generator> parts = ofEachKind(options, Workload::generator, Renumbered::new);
     return new AnyOf(new Seed(options.seed()).child("kind"), options.concurrency(), parts);
   }
 
   @Override
   public Generator finalGenerator(Options options) {
-    List<Generator> parts = new ArrayList<>();
-    for (int kind = 0; kind < KINDS.size(); kind++) {
-      parts.add(new Renumbered(kind, KINDS.get(kind).finalGenerator(part(options, kind))));
-    }
+    List<Generator> parts = ofEachKind(options, Workload::finalGenerator, Renumbered::new);
     return Generators.sequence(parts.toArray(Generator[]::new));
   }
 
   @Override
   public Checker checker(Options options) {
-    List<Checker> parts = new ArrayList<>();
-    for (int kind = 0; kind < KINDS.size(); kind++) {
-      parts.add(new OneKind(kind, KINDS.get(kind).checker(part(options, kind))));
-    }
-    return new ComposedChecker("linearizable", parts);
+    return new ComposedChecker(
+        "linearizable", ofEachKind(options, Workload::checker, OneKind::new));
+  }
+
+  /** Asks the workload of each kind for something, and confines that to the objects of the kind. */
+  private static <T> List<T> ofEachKind(
+      Options options, BiFunction<Workload, Options, T> ask, BiFunction<Integer, T, T> confine) {
+    return IntStream.range(0, KINDS.size())
+        .mapToObj(kind -> confine.apply(kind, ask.apply(KINDS.get(kind), part(options, kind))))
+        .toList();
   }
 
   private static Options part(Options options, int kind) {

@@ -52,11 +52,7 @@ record ObjectOperationGenerator(
    *
    * @param latest value of the last change; 0 if there is none
    */
-  record Asked(long key, long changes, long latest) {
-    private static Asked nothing(long key) {
-      return new Asked(key, 0, 0);
-    }
-  }
+  record Asked(long key, long changes, long latest) {}
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
@@ -66,7 +62,7 @@ record ObjectOperationGenerator(
         new Shape(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
         1,
-        LongStream.range(0, options.keys()).mapToObj(Asked::nothing).toList(),
+        LongStream.range(0, options.keys()).mapToObj(key -> new Asked(key, 0, 0)).toList(),
         false);
   }
 
@@ -137,7 +133,7 @@ record ObjectOperationGenerator(
     after.set(
         place,
         isFull
-            ? Asked.nothing(before.key + objects.size())
+            ? new Asked(before.key + objects.size(), 0, 0)
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
         workload.changes().draw(before.key, fresh, before.latest, seed),

@@ -1,7 +1,10 @@
 package minos.cli.check;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,7 +15,6 @@ import minos.cli.ExitCode;
 import minos.cli.HistoryLoader;
 import minos.cli.InstalledExtensions;
 import minos.cli.check.choice.CheckOptions;
-import minos.cli.check.choice.CheckOptions.Algorithm;
 import minos.cli.check.input.CheckInput;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.options.HistoryFieldsOption;
@@ -22,6 +24,7 @@ import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.event.MissingEventCounts;
 import minos.results.FileAccessException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +52,14 @@ import picocli.CommandLine.Parameters;
       "  tail -n +1 -f history.jsonl | minos check --model register --follow -"
     })
 public final class CheckCommand implements Callable<Integer> {
+  private static final List<Integer> BEST_FIRST =
+      List.of(
+          ExitCode.VALID,
+          ExitCode.UNKNOWN,
+          ExitCode.INVALID,
+          ExitCode.BAD_ARGUMENTS,
+          ExitCode.FAILED);
+
   private final Console console;
   private final InstalledExtensions catalogue;
 
@@ -79,7 +90,14 @@ public final class CheckCommand implements Callable<Integer> {
   @Mixin private FollowOption follow = new FollowOption();
 
   @Mixin private WitnessOption witness = new WitnessOption();
-  @Mixin private PageOption page = new PageOption();
+
+  @Option(
+      names = "--html",
+      paramLabel = "FILE",
+      description =
+          "Write a page for a browser: the verdict, the smallest contradiction, and the operations"
+              + " over time.")
+  private @Nullable Path page;
 
   @Option(
       names = "--json",
@@ -110,13 +128,12 @@ public final class CheckCommand implements Callable<Integer> {
       }
       return follow(targets);
     }
-    boolean asksKnossos =
-        options.algorithm() == Algorithm.KNOSSOS || options.algorithm() == Algorithm.BOTH;
+    boolean asksKnossos = options.asksKnossos();
     if (witness.isSet() && (asksKnossos || targets.size() != 1)) {
       throw new BadArguments(
           "--witness needs a single history, and cannot be used with --checker knossos or both");
     }
-    if (page.isSet() && targets.size() != 1) {
+    if (page != null && targets.size() != 1) {
       throw new BadArguments(
           "--html needs a single history, but there are %d: name one of them"
               .formatted(targets.size()));
@@ -134,7 +151,7 @@ public final class CheckCommand implements Callable<Integer> {
         || lenient
         || explain
         || witness.isSet()
-        || page.isSet()) {
+        || page != null) {
       throw new BadArguments(
           "--follow reads standard input only: name - as the only FILE, and drop --lenient,"
               + " --explain, --witness and --html");
@@ -166,22 +183,28 @@ public final class CheckCommand implements Callable<Integer> {
     HistoryLoader histories = new HistoryLoader(lenient, fields.names());
     CheckResultPrinter printer = printer(targets.size() == 1);
     InputCheck each = new InputCheck(catalogue, results, histories, checkers, witness, printer);
-    ExitCodeCounts tally = new ExitCodeCounts();
+    List<Integer> codes = new ArrayList<>();
     for (CheckInput target : targets) {
       try {
-        tally.add(each.check(target));
+        codes.add(each.check(target));
       } catch (BadArguments e) {
-        tally.add(printer.printFailure(target.name(), e, ExitCode.BAD_ARGUMENTS));
+        codes.add(printer.printFailure(target.name(), e, ExitCode.BAD_ARGUMENTS));
       } catch (FileAccessException e) {
-        tally.add(printer.printFailure(target.name(), e, ExitCode.FAILED));
+        codes.add(printer.printFailure(target.name(), e, ExitCode.FAILED));
       } catch (HistoryChecker.CheckersDisagree e) {
-        tally.add(printer.printDisagreement(target.name(), e));
+        codes.add(printer.printDisagreement(target.name(), e));
       }
     }
     if (targets.size() > 1 && !json) {
-      console.complain(tally.summary());
+      int valid = Collections.frequency(codes, ExitCode.VALID);
+      int violated = Collections.frequency(codes, ExitCode.INVALID);
+      int unknown = Collections.frequency(codes, ExitCode.UNKNOWN);
+      int others = codes.size() - valid - violated - unknown;
+      console.complain(
+          "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
+              .formatted(codes.size(), valid, violated, unknown, others));
     }
-    return tally.worst();
+    return Collections.max(codes, Comparator.comparing(BEST_FIRST::indexOf));
   }
 
   private List<CheckInput> targets() throws BadArguments, FileAccessException {

@@ -1,5 +1,8 @@
 package minos.cli.check;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Verdict;
@@ -13,23 +16,25 @@ import minos.history.Columns;
 import minos.history.read.event.MissingEventCounts;
 import minos.report.Paint;
 import minos.report.WordWrap;
+import minos.report.html.HistoryReport;
 import minos.report.statistics.OperationCounts;
 import minos.report.terminal.CheckReportText;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the result for each history, and returns its exit code.
  *
  * @param json whether to print JSON instead of text
  * @param explain whether to explain violations step by step
- * @param page also written if the user asked for it
+ * @param page file for a page with the contradiction and the operations; null for none
  * @param alone whether it is the only history, so that there is room for details
  */
 record CheckResultPrinter(
-    Console console, boolean json, boolean explain, PageOption page, boolean alone) {
+    Console console, boolean json, boolean explain, @Nullable Path page, boolean alone) {
 
   /**
    * @param columns the history; empty if it is not in memory
@@ -66,8 +71,13 @@ record CheckResultPrinter(
               ? CheckReportText.details(verdict, columns, explain, paint, console.columns())
               : "");
     }
-    if (columns.isPresent()) {
-      page.write(summary, columns.get()).ifPresent(console::complain);
+    if (page != null && columns.isPresent()) {
+      try {
+        Files.writeString(page, HistoryReport.of(summary, columns.get()).page());
+      } catch (IOException e) {
+        throw FileAccessException.writingNamed(page, e);
+      }
+      console.complain(page + ": page for a browser");
     }
     return ExitCode.of(verdict.validity());
   }

@@ -8,7 +8,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import minos.check.hard.HardHistoryGenerator;
@@ -94,10 +93,10 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
 
   /** Reads the files alternately, so that other load on the machine affects all of them equally. */
   private void compare(List<Path> files) throws IOException {
-    double[][] millis = new double[files.size()][ROUNDS];
+    List<LatencySamples> times = files.stream().map(file -> new LatencySamples()).toList();
     for (int round = 0; round < ROUNDS; round++) {
       for (int file = 0; file < files.size(); file++) {
-        millis[file][round] = processorMillis(files.get(file));
+        times.get(file).add(processorNanos(files.get(file)));
       }
     }
     for (int file = 0; file < files.size(); file++) {
@@ -105,23 +104,17 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
           "%-12s %,d operations read in %.0f ms of processor time, %.2f times that of EDN",
           files.get(file).getFileName(),
           ops,
-          median(millis[file]),
-          median(millis[file]) / median(millis[0]));
+          times.get(file).percentile(50) / NANOS_PER_MILLI,
+          (double) times.get(file).percentile(50) / times.getFirst().percentile(50));
     }
   }
 
-  private static double processorMillis(Path file) throws IOException {
+  private static long processorNanos(Path file) throws IOException {
     long begin = CpuTime.nanos();
     if (BenchHistories.read(file).isEmpty()) {
       throw new IllegalStateException(file + " has no operations");
     }
-    return (CpuTime.nanos() - begin) / NANOS_PER_MILLI;
-  }
-
-  private static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    return sorted[sorted.length / 2];
+    return CpuTime.nanos() - begin;
   }
 
   private void check(Path folder) throws IOException {

@@ -22,24 +22,16 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.time.RealTime;
 
-/** Checks the same files with Minos and with another checker, a program that the user provides. */
-final class PeerBenchmark {
+/**
+ * Checks the same files with Minos and with another checker, a program that the user provides.
+ *
+ * @param peer a shell command; empty to measure only Minos
+ */
+record PeerBenchmark(Console console, Optional<String> peer) {
   private static final int ROUNDS = 3;
 
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CAP = Duration.ofSeconds(5);
-
-  private final Console console;
-  private final Optional<String> peer;
-  private final RealTime clock = new RealTime();
-
-  /**
-   * @param peer a shell command; empty to measure only Minos
-   */
-  PeerBenchmark(Console console, Optional<String> peer) {
-    this.console = console;
-    this.peer = peer;
-  }
 
   /** One check of a file. */
   private interface Check {
@@ -110,16 +102,18 @@ final class PeerBenchmark {
     Validity validity = Validity.UNKNOWN;
     long best = Long.MAX_VALUE;
     for (int round = 0; round < ROUNDS && (round == 0 || best < CAP.toNanos() / 2); round++) {
-      long begin = clock.nanos();
+      long begin = RealTime.systemNanos();
       validity = check.run();
-      best = Math.min(best, clock.nanos() - begin);
+      best = Math.min(best, RealTime.systemNanos() - begin);
     }
     return new Timing(validity, best);
   }
 
   private Validity byMinos(HistoryShape shape, Path file) throws IOException {
     Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
-    return checker.check(BenchHistories.read(file), new Budget(CAP, clock::nanos)).validity();
+    return checker
+        .check(BenchHistories.read(file), new Budget(CAP, RealTime::systemNanos))
+        .validity();
   }
 
   private static Validity byPeer(String command, Path file) throws BadArguments {

@@ -2,9 +2,11 @@ package minos.app.course;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
-import minos.app.course.CourseTestRunner.Asked;
+import minos.app.course.CourseReport.Asked;
+import minos.app.course.CourseReport.Done;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -13,9 +15,15 @@ import minos.cli.StatusLine;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.execution.RunSeries;
 import minos.local.CommandSplitter;
 import minos.results.FileAccessException;
+import minos.results.RunOutcome;
+import minos.run.Test;
+import minos.systems.cs3700.Cs3700;
 import minos.time.RealTime;
+import minos.workload.ObjectWorkloads;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,14 +115,15 @@ public final class CourseCommand implements Callable<Integer> {
         "course CS3700: %s, %d at a time".formatted(CourseReport.count(all.size()), parallel));
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunListener listener = parallel == 1 ? status : status.warningsOnly();
-    CourseTestRunner runs = new CourseTestRunner(words, results.folder(), listener);
-    ConsoleTestRun.onInterrupt(status, "no further test begins", runs::stop, runs::abandon);
+    RunSeries runs = new RunSeries();
+    ConsoleTestRun.onInterrupt(status, "no further test begins", runs::stop, runs::removeClusters);
     CourseReport report = new CourseReport(console);
     report.heading();
     List<FileAccessException> failures = new ArrayList<>();
-    runs.run(
+    runs.runAll(
         all,
         parallel,
+        asked -> run(asked, words, runs, listener),
         done -> {
           status.clear();
           try {
@@ -122,12 +131,28 @@ public final class CourseCommand implements Callable<Integer> {
           } catch (FileAccessException e) {
             failures.add(e);
           }
+          if (done.scored().isEmpty() && done.asked().equals(all.getFirst())) {
+            runs.stop(); // the program would not start for the others either
+          }
         });
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
     report.printTotals(all.size());
     return ExitCode.of(report.worst(all.size()));
+  }
+
+  private Done run(Asked asked, List<String> words, RunSeries runs, RunListener listener)
+      throws FileAccessException {
+    Test test = CourseTestBuilder.test(asked.course(), asked.seed(), words);
+    RunRequest request =
+        RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results.folder());
+    try {
+      RunOutcome outcome = runs.execute(request, listener);
+      return new Done(asked, Optional.of(ScoredRun.of(asked.course(), asked.seed(), outcome)), "");
+    } catch (ClusterFailed e) {
+      return new Done(asked, Optional.empty(), String.valueOf(e.getMessage()));
+    }
   }
 
   private List<String> words() throws BadArguments {

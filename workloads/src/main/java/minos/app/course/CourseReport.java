@@ -5,9 +5,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.app.course.CourseTestRunner.Done;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.report.Paint;
@@ -25,6 +25,12 @@ final class CourseReport {
   private final Console console;
   private final Map<Validity, Integer> counts = new EnumMap<>(Validity.class);
   private final Map<Grade, Integer> tiers = new EnumMap<>(Grade.class);
+
+  /** A test to run, and its random seed. */
+  record Asked(CourseTestConfiguration course, long seed) {}
+
+  /** The result of a test: its scores, or the reason why there are none. */
+  record Done(Asked asked, Optional<ScoredRun> scored, String failure) {}
 
   CourseReport(Console console) {
     this.console = console;

@@ -31,11 +31,7 @@ record CourseTestConfiguration(
    *
    * @param drops fraction of messages between replicas that are lost
    */
-  record Faults(double drops, List<Event> events) {
-    Faults {
-      events = List.copyOf(events);
-    }
-  }
+  record Faults(double drops, List<Event> events) {}
 
   /**
    * How many requests may fail in a test that passes.

@@ -136,8 +136,7 @@ final class CourseTestConfigurationFile {
     if (2 * (replicas - kills) <= replicas) {
       mistake("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
     }
-    events.sort(Comparator.comparingDouble(Event::time));
-    return events;
+    return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
   }
 
   private Map<CourseMetric, GradeLimits> benchmarks(JsonNode node) {

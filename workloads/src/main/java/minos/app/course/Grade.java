@@ -1,26 +1,21 @@
 package minos.app.course;
 
+import java.util.Locale;
+
 /** The grade that the course gives for one measured value. */
 enum Grade {
-  BONUS(0, "bonus"),
-  FULL_CREDIT(1, "full credit"),
-  PARTIAL_CREDIT(2, "partial credit"),
-  NO_CREDIT(3, "no credit");
-
-  private final int number;
-  private final String words;
-
-  Grade(int number, String words) {
-    this.number = number;
-    this.words = words;
-  }
+  BONUS,
+  FULL_CREDIT,
+  PARTIAL_CREDIT,
+  NO_CREDIT;
 
   /** The number that the course prints for the grade. */
+  @SuppressWarnings("EnumOrdinal") // the course numbers them in this order
   int number() {
-    return number;
+    return ordinal();
   }
 
   String words() {
-    return words;
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 }

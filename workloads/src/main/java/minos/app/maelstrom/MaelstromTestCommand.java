@@ -1,9 +1,12 @@
 package minos.app.maelstrom;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.local.ShellText;
@@ -172,7 +175,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     int nodes = nodes();
     List<String> words = new ArrayList<>(List.of("run", "--system", "maelstrom"));
     add(words, "--workload", workload);
-    add(words, "--program", ProgramCommandLine.of(bin, arguments));
+    add(words, "--program", program());
     add(words, "--nodes", nodes);
     add(words, "--time", millis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
@@ -227,6 +230,17 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     }
     String mean = millis("--latency", latency);
     return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
+  }
+
+  /** Returns the value of {@code --program}; Maelstrom's {@code --bin} does not search the PATH. */
+  private String program() throws BadArguments {
+    Path program = Path.of(bin);
+    BadArguments.unless(Files.isRegularFile(program), "--bin " + bin + ": there is no such file");
+    BadArguments.unless(
+        Files.isExecutable(program),
+        "--bin %s: the file is not executable; run: chmod +x %s".formatted(bin, bin));
+    String typed = program.getParent() == null ? "./" + bin : bin;
+    return ShellText.words(Stream.concat(Stream.of(typed), arguments.stream()).toList());
   }
 
   private int nodes() {

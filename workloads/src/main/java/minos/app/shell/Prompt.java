@@ -15,17 +15,9 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /** The interactive prompt, with history, completion and Ctrl-C. */
-final class Prompt implements AutoCloseable {
+record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable {
   static final String TEXT = "minos> ";
   private static final String HISTORY = ".minos_history";
-
-  private final Terminal terminal;
-  private final ShellCluster cluster;
-
-  private Prompt(Terminal terminal, ShellCluster cluster) {
-    this.terminal = terminal;
-    this.cluster = cluster;
-  }
 
   static Prompt open(ShellCluster cluster) throws IOException {
     // Uses programs such as stty instead of native code, which newer JDKs warn about.

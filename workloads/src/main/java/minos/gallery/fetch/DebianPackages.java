@@ -15,8 +15,10 @@ import minos.local.Folders;
  * Fetches packages of any Debian release with apt, and unpacks them in a folder. Nothing is
  * installed: apt gets folders of its own, so that it needs no root and does not know what this
  * machine has.
+ *
+ * @param apt folder for the lists of packages of the release
  */
-final class DebianPackages {
+record DebianPackages(Path apt, String release, RegistryClientRunner clients) {
   static final RegistryClient CLIENT =
       new RegistryClient(
           "apt-get",
@@ -34,19 +36,6 @@ final class DebianPackages {
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
   private static final String NO_LOCK = "Debug::NoLocking=true";
-
-  private final Path apt;
-  private final String release;
-  private final RegistryClientRunner clients;
-
-  /**
-   * @param cache folder for the lists of packages of each release
-   */
-  DebianPackages(Path cache, String release, RegistryClientRunner clients) {
-    this.apt = cache.resolve(release);
-    this.release = release;
-    this.clients = clients;
-  }
 
   /**
    * Unpacks the packages and what they need below {@code folder/root}, and makes their programs

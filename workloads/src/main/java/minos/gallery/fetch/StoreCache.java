@@ -158,7 +158,8 @@ public record StoreCache(Path root, String path) {
   private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     if (!packages.debian().isEmpty()) {
-      new DebianPackages(root.resolveSibling("apt"), packages.release(), clients)
+      Path lists = root.resolveSibling("apt").resolve(packages.release());
+      new DebianPackages(lists, packages.release(), clients)
           .fetch(packages.debian(), packages.version(), folder);
     }
     if (!packages.maven().isEmpty()) {

@@ -38,7 +38,7 @@ record ObjectOperationTranslator(Op op, String name) {
   KvRequest onRegister() {
     return switch (op.f()) {
       case "read", "get" -> ask(new StateQuery.Get(name), Reply.Value.class, this::element);
-      case "write", "put" -> write(new Change.Put(name, text()), Reply.Done.class);
+      case "write", "put" -> write(new Change.Put(name, OpArguments.text(op)), Reply.Done.class);
       case "delete" -> write(new Change.Delete(name), Reply.Done.class);
       case "cas" -> compareAndSet(OperationArguments.pair(op));
       default -> throw OpArguments.unknown(op, "registers", "read, write, cas, delete, get, put");
@@ -68,10 +68,13 @@ record ObjectOperationTranslator(Op op, String name) {
   /** {@code contains} returns {@code true} or {@code false}, and {@code read} all elements. */
   KvRequest onSet() {
     return switch (op.f()) {
-      case "add" -> write(new StoredSet.Add(name, text()), Reply.Changed.class);
-      case "remove" -> write(new StoredSet.Remove(name, text()), Reply.Changed.class);
+      case "add" -> write(new StoredSet.Add(name, OpArguments.text(op)), Reply.Changed.class);
+      case "remove" -> write(new StoredSet.Remove(name, OpArguments.text(op)), Reply.Changed.class);
       case "contains" ->
-          ask(new StoredSet.Contains(name, text()), Reply.Found.class, it -> new Ok(it.found()));
+          ask(
+              new StoredSet.Contains(name, OpArguments.text(op)),
+              Reply.Found.class,
+              it -> new Ok(it.found()));
       case "read" ->
           ask(
               new StoredSet.Read(name),
@@ -84,7 +87,7 @@ record ObjectOperationTranslator(Op op, String name) {
   /** {@code read} returns all elements. */
   KvRequest onList() {
     return switch (op.f()) {
-      case "append" -> write(new StoredList.Append(name, text()), Reply.Amount.class);
+      case "append" -> write(new StoredList.Append(name, OpArguments.text(op)), Reply.Amount.class);
       case "read" ->
           ask(
               new StoredList.Read(name),
@@ -123,7 +126,7 @@ record ObjectOperationTranslator(Op op, String name) {
   KvRequest onQueue() {
     return switch (op.f()) {
       case "enqueue" -> {
-        String element = text();
+        String element = OpArguments.text(op);
         yield withId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
       }
       case "dequeue" ->
@@ -153,9 +156,5 @@ record ObjectOperationTranslator(Op op, String name) {
 
   private Answer element(Reply.Value reply) {
     return new Ok(reply.value().map(Long::valueOf).orElse(null));
-  }
-
-  private String text() {
-    return OpArguments.text(op);
   }
 }

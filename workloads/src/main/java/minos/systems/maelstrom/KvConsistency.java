@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The consistency of a key-value service: it decides which state a request sees. */
 sealed interface KvConsistency {
   /** The value of a key that a request sees; null if the key does not exist. */
-  @Nullable JsonNode visibleValue(String client, JsonNode key);
+  default @Nullable JsonNode visibleValue(String client, JsonNode key) {
+    return latestValue(client, key);
+  }
 
   /** The value of a key that the next change replaces; null if the key does not exist. */
   @Nullable JsonNode latestValue(String client, JsonNode key);
@@ -23,11 +25,6 @@ sealed interface KvConsistency {
   /** Makes every request see the latest state. */
   final class Linearizable implements KvConsistency {
     private final Map<JsonNode, JsonNode> values = new HashMap<>();
-
-    @Override
-    public @Nullable JsonNode visibleValue(String client, JsonNode key) {
-      return values.get(key);
-    }
 
     @Override
     public @Nullable JsonNode latestValue(String client, JsonNode key) {

@@ -60,16 +60,11 @@ record WorkloadRpcTranslator(String workload) {
     return op.f().equals(READ_ALL);
   }
 
-  /** The type of the request for an operation. */
-  static String type(Op op) {
-    return isReadAll(op) ? READ : op.f();
-  }
-
   /**
    * @throws IllegalArgumentException if no supported workload has this operation
    */
   ObjectNode request(Op op) {
-    ObjectNode body = JSON.createObjectNode().put("type", type(op));
+    ObjectNode body = JSON.createObjectNode().put("type", isReadAll(op) ? READ : op.f());
     JsonNode value = JSON.valueToTree(op.value());
     switch (op.f()) {
       case "echo" -> body.set("echo", value);

@@ -128,6 +128,10 @@ public final class CheckOptions {
     return algorithm;
   }
 
+  public boolean asksKnossos() {
+    return algorithm == Algorithm.KNOSSOS || algorithm == Algorithm.BOTH;
+  }
+
   /** The model and its initial value in the terms of Knossos. */
   public KnossosModel forKnossos(AssumedModel model) {
     return new KnossosModel(model.name(), model.initial(), nilReads());
@@ -159,8 +163,7 @@ public final class CheckOptions {
       Model<?> unused = model(new AssumedModel(model, initial(model), AssumedModel.Source.ASKED));
     }
     consistency.validate();
-    boolean asksKnossos = algorithm == Algorithm.KNOSSOS || algorithm == Algorithm.BOTH;
-    if (asksKnossos && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
+    if (asksKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
       throw new BadArguments("Knossos checks linearizability only; drop --checker");
     }
   }
@@ -233,16 +236,14 @@ public final class CheckOptions {
               + " time");
     }
     Optional<String> aggregate =
-        model == null && !consistency.isSet() && ofRun.isEmpty()
+        !overridesRun() && ofRun.isEmpty()
             ? AggregateCheckInference.of(columns, test)
             : Optional.empty();
     if (aggregate.isPresent()) {
       return ChosenChecker.ofAggregate(aggregate.get(), test);
     }
     Optional<Isolation> level =
-        model == null && !consistency.isSet()
-            ? ModelInference.isolation(columns, test)
-            : Optional.empty();
+        !overridesRun() ? ModelInference.isolation(columns, test) : Optional.empty();
     if (level.isPresent()) {
       Checker checker =
           new IsolationChecker(level.get(), initialOfTransactions(columns), nilReads());
@@ -257,7 +258,8 @@ public final class CheckOptions {
     for (String name : known.isPresent() ? List.of(known.get()) : inferredModels(file, columns)) {
       AssumedModel assumed = new AssumedModel(name, initial(name, columns), from);
       Model<?> objects = model(assumed);
-      Linearizability linear = checker(linearizability.apply(objects));
+      Linearizability parallel = linearizability.apply(objects).onThreads(threads);
+      Linearizability linear = algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
       Checker checker =
           columns.size() > SEARCHED_MAX
                   && objects instanceof MultiRegister
@@ -336,11 +338,6 @@ public final class CheckOptions {
             new BadArguments(
                 ClosestMatch.unknownMessage(
                     "model", assumed.name(), Models.all().stream().map(Model::name).toList())));
-  }
-
-  private Linearizability checker(Linearizability any) {
-    Linearizability parallel = any.onThreads(threads);
-    return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
   }
 
   NilReads nilReads() {

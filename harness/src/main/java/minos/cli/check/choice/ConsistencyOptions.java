@@ -147,28 +147,22 @@ final class ConsistencyOptions {
    * @param initial the initial value of registers in transactions
    */
   Checker checker(@Nullable Object initial, NilReads nilReads) {
-    List<Checker> all = new ArrayList<>();
-    isolation().ifPresent(isolation -> all.add(new IsolationChecker(isolation, initial, nilReads)));
-    return with(all);
+    return withChecks(isolation().map(level -> new IsolationChecker(level, initial, nilReads)));
   }
 
   /**
    * @param linear the checker to use if the user asked for nothing else
    */
   Checker checker(Model<?> model, Linearizability linear) {
-    List<Checker> first = new ArrayList<>();
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
-      first.add(new SequentialConsistency(model));
-    } else if (isStale()) {
-      staleness().ifPresent(by -> first.add(by.apply(model)));
-    } else {
-      first.add(linear);
+      return withChecks(Optional.of(new SequentialConsistency(model)));
     }
-    return with(first);
+    return withChecks(isStale() ? staleness().map(by -> by.apply(model)) : Optional.of(linear));
   }
 
-  private Checker with(List<Checker> first) {
-    checks.forEach(check -> AggregateChecks.named(check).ifPresent(first::add));
-    return first.size() == 1 ? first.getFirst() : new ComposedChecker("all", first);
+  private Checker withChecks(Optional<Checker> first) {
+    List<Checker> all = new ArrayList<>(first.stream().toList());
+    checks.forEach(check -> AggregateChecks.named(check).ifPresent(all::add));
+    return all.size() == 1 ? all.getFirst() : new ComposedChecker("all", all);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Counterexample;
@@ -54,11 +55,9 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The unwritten value that was read from most objects. */
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
-    Map<Object, Integer> counts = new LinkedHashMap<>();
-    Counterexamples.in(verdict)
-        .flatMap(example -> unexplained(example.certificate()).stream())
-        .forEach(value -> counts.merge(value, 1, Integer::sum));
-    return mostFrequent(counts);
+    return mostFrequent(
+        Counterexamples.in(verdict)
+            .flatMap(example -> unexplained(example.certificate()).stream()));
   }
 
   /** The value that transactions read most often although none wrote it to that register. */
@@ -67,18 +66,16 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       return Optional.empty();
     }
     Set<Object> written = new HashSet<>();
-    Map<Object, Integer> counts = new LinkedHashMap<>();
     for (int operation = 0; operation < columns.size(); operation++) {
       steps(columns.argument(operation), "w").forEach(written::add);
     }
-    for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.isOk(operation)) {
-        steps(columns.result(operation), "r")
+    return mostFrequent(
+        IntStream.range(0, columns.size())
+            .filter(columns::isOk)
+            .boxed()
+            .flatMap(operation -> steps(columns.result(operation), "r"))
             .filter(read -> read.getLast() != null && !written.contains(read))
-            .forEach(read -> counts.merge(read.getLast(), 1, Integer::sum));
-      }
-    }
-    return mostFrequent(counts);
+            .map(List::getLast));
   }
 
   /** The register and value of each read step, or of each write step, of a transaction. */
@@ -92,7 +89,9 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         : Stream.empty();
   }
 
-  private static Optional<Object> mostFrequent(Map<Object, Integer> counts) {
+  private static Optional<Object> mostFrequent(Stream<Object> values) {
+    Map<Object, Integer> counts = new LinkedHashMap<>();
+    values.forEach(value -> counts.merge(value, 1, Integer::sum));
     return counts.entrySet().stream()
         .reduce((one, other) -> other.getValue() > one.getValue() ? other : one)
         .map(Map.Entry::getKey);

@@ -30,7 +30,8 @@ import minos.run.TimedCheck;
  * Names the option that makes a violation disappear, if it rests on something that Minos assumed:
  * the initial value, the meaning of nil, or what the store promises. Each hint is tried first.
  */
-public final class ViolationHints {
+public record ViolationHints(
+    Columns columns, ChosenChecker choice, JepsenTest test, Limits limits) {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** The checks that ask less of the same operations than a model does. */
@@ -38,19 +39,11 @@ public final class ViolationHints {
       Map.of(
           "counter", List.of("counter", "eventual-counter"), "grow-only-set", List.of("set-full"));
 
-  private final Columns columns;
-  private final ChosenChecker choice;
-  private final JepsenTest test;
-  private final Limits limits;
-
   /**
    * @param limits of the first check; the further ones have less time
    */
-  public ViolationHints(Columns columns, ChosenChecker choice, JepsenTest test, Limits limits) {
-    this.columns = columns;
-    this.choice = choice;
-    this.test = test;
-    this.limits =
+  public ViolationHints {
+    limits =
         new Limits(
             limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
   }

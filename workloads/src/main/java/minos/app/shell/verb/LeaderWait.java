@@ -68,30 +68,29 @@ final class LeaderWait {
    * @param what what happened to the server: {@code is started}
    */
   static VerbResult untilFollowed(ShellSession session, NodeId back, String what) {
-    AtomicReference<Optional<ServerStatus>> leader = new AtomicReference<>(Optional.empty());
-    boolean joined =
+    AtomicReference<String> now = new AtomicReference<>("has no leader yet");
+    boolean unused =
         Polling.until(
             PATIENCE,
             () -> {
-              ClusterStatus survey = ClusterStatus.of(session.cluster());
-              leader.set(survey.leader());
-              ServerStatus own = survey.known().get(back);
-              return own != null
-                  && leader.get().isPresent()
-                  && own.term() == leader.get().get().term()
-                  && own.leader().equals(Optional.of(leader.get().get().self()));
+              Optional<String> following = following(back, ClusterStatus.of(session.cluster()));
+              following.ifPresent(now::set);
+              return following.isPresent();
             });
-    String now;
-    if (!joined) {
-      now = "has no leader yet";
-    } else {
-      ServerStatus known = leader.get().orElseThrow();
-      now =
-          known.self().equals(back)
-              ? "leads term " + known.term()
-              : "follows " + known.self() + " in term " + known.term();
-    }
-    return VerbResult.ok(back + " " + what + ", and " + now);
+    return VerbResult.ok(back + " " + what + ", and " + now.get());
+  }
+
+  /** Says whom a server follows; empty unless that is the leader of the others. */
+  private static Optional<String> following(NodeId server, ClusterStatus survey) {
+    ServerStatus own = survey.known().get(server);
+    return survey
+        .leader()
+        .filter(it ->
+            own != null && own.term() == it.term() && own.leader().equals(Optional.of(it.self())))
+        .map(it ->
+            (it.self().equals(server) ? "leads" : "follows " + it.self() + " in")
+                + " term "
+                + it.term());
   }
 
   private static Optional<ServerStatus> leaderOtherThan(NodeId gone, ClusterStatus survey) {
