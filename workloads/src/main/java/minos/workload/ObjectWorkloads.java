@@ -2,7 +2,6 @@ package minos.workload;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
@@ -26,9 +25,6 @@ public final class ObjectWorkloads {
   /** One in this many changes of {@link #READ_WRITE_DELETE} is a delete. */
   private static final int DELETES_ONE_IN = 4;
 
-  private static final LongFunction<Invocation> READ = key -> new Invocation("read", key, null);
-  private static final LongFunction<Invocation> GET = key -> new Invocation("get", key, null);
-
   /**
    * Clients read, write and compare-and-set a few registers; half of the updates are
    * compare-and-sets.
@@ -50,7 +46,7 @@ public final class ObjectWorkloads {
           "cas-register",
           "reads and compare-and-sets of a few registers, each based on the last value",
           new CasRegister(),
-          READ,
+          ObjectWorkloads::read,
           (key, fresh, latest, seed) ->
               latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
                   ? new Invocation("write", key, fresh)
@@ -62,7 +58,7 @@ public final class ObjectWorkloads {
           "read-write",
           "reads and writes of a few registers, without compare-and-set",
           new Register(),
-          READ,
+          ObjectWorkloads::read,
           (key, fresh, latest, seed) -> new Invocation("write", key, fresh));
 
   /**
@@ -73,7 +69,7 @@ public final class ObjectWorkloads {
           "key-value",
           "gets, puts, deletes and compare-and-sets of several keys",
           new KeyValue(),
-          GET,
+          ObjectWorkloads::get,
           ObjectWorkloads::changeOfKeyValue);
 
   /** Clients get, put and delete several keys; for stores without compare-and-set. */
@@ -82,7 +78,7 @@ public final class ObjectWorkloads {
           "read-write-delete",
           "gets, puts and deletes of several keys, without compare-and-set",
           new KeyValue(),
-          GET,
+          ObjectWorkloads::get,
           (key, fresh, latest, seed) ->
               latest != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
                   ? new Invocation("delete", key, null)
@@ -144,7 +140,7 @@ public final class ObjectWorkloads {
         name,
         "reads, writes and compare-and-sets of a few registers" + remark,
         new CasRegister(),
-        READ,
+        ObjectWorkloads::read,
         (key, fresh, latest, seed) ->
             seed.child("cas").flip() && latest != 0
                 ? new Invocation("cas", key, List.of(latest, fresh))
@@ -159,6 +155,14 @@ public final class ObjectWorkloads {
     return seed.child("delete").flip()
         ? new Invocation("delete", key, null)
         : new Invocation("cas", key, List.of(latest, fresh));
+  }
+
+  private static Invocation read(long key) {
+    return new Invocation("read", key, null);
+  }
+
+  private static Invocation get(long key) {
+    return new Invocation("get", key, null);
   }
 
   private static Invocation on(String object, String f, long key, @Nullable Long value) {

@@ -204,7 +204,7 @@ public final class CheckCommand implements Callable<Integer> {
           "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
               .formatted(codes.size(), valid, violated, unknown, others));
     }
-    return Collections.max(codes, Comparator.comparing(BEST_FIRST::indexOf));
+    return Collections.max(codes, Comparator.comparingInt(BEST_FIRST::indexOf));
   }
 
   private List<CheckInput> targets() throws BadArguments, FileAccessException {
