@@ -52,11 +52,7 @@ record ObjectOperationGenerator(
    *
    * @param latest value of the last change; 0 if there is none
    */
-  record Asked(long key, long changes, long latest) {
-    private static Asked nothing(long key) {
-      return new Asked(key, 0, 0);
-    }
-  }
+  record Asked(long key, long changes, long latest) {}
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
@@ -66,7 +62,7 @@ record ObjectOperationGenerator(
         new Shape(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
         1,
-        LongStream.range(0, options.keys()).mapToObj(Asked::nothing).toList(),
+        LongStream.range(0, options.keys()).mapToObj(key -> new Asked(key, 0, 0)).toList(),
         false);
   }
 
@@ -79,7 +75,7 @@ record ObjectOperationGenerator(
     return Generators.each(
         LongStream.range(0, options.keys())
             .boxed()
-            .flatMap(key -> Collections.nCopies(readers, workload.read(key)).stream())
+            .flatMap(key -> Collections.nCopies(readers, workload.reads().apply(key)).stream())
             .toList());
   }
 
@@ -114,7 +110,7 @@ record ObjectOperationGenerator(
 
   private Next read(int place) {
     return new Next.Invoke(
-        workload.read(keyToRead(objects.get(place).key)),
+        workload.reads().apply(keyToRead(objects.get(place).key)),
         new ObjectOperationGenerator(workload, seed.next(), shape, fresh, objects, isSurging));
   }
 
@@ -137,10 +133,10 @@ record ObjectOperationGenerator(
     after.set(
         place,
         isFull
-            ? Asked.nothing(before.key + objects.size())
+            ? new Asked(before.key + objects.size(), 0, 0)
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
-        workload.change(before.key, fresh, before.latest, seed),
+        workload.changes().draw(before.key, fresh, before.latest, seed),
         new ObjectOperationGenerator(workload, seed.next(), shape, fresh + 1, after, isSurging));
   }
 }
