@@ -126,7 +126,7 @@ class FaultsInSimulationTest {
         FaultyRun.of(
             World.SIM,
             new VirtualTime(),
-            "members-demote-minority,partition",
+            "packets-delay-one,members-transfer-follower,members-demote-minority,partition",
             Duration.ofSeconds(20),
             List.of(),
             3,

@@ -44,7 +44,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
                       + Durations.label(Duration.ofNanos(deadline.budgetNanos()))
                       + "; allow more time"
                   : ": the failure does not reproduce; only a violation in the history, or a"
-                        + " failure of the nodes, can be shrunk"));
+                      + " failure of the nodes, can be shrunk"));
       return ExitCode.UNKNOWN;
     }
     RunSchedule least = smallest(found.get());

@@ -31,11 +31,18 @@ record FaultTrustCheck(RunResult result) {
     return Stream.of(
             result.faults().stream().flatMap(FaultTrustCheck::unproven),
             absent,
- result.asked().unscheduled().stream().map("Fault %s was requested, but no known sequence of the selected faults has it: drop it, or use another --fault-schedule."::formatted),
- result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
+            result.asked().unscheduled().stream().map(FaultTrustCheck::unscheduled),
+            result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
         .flatMap(doubts -> doubts)
         .distinct()
         .toList();
+  }
+
+  private static String unscheduled(String name) {
+    return "Fault "
+        + name
+        + " was requested, but no known sequence of the selected faults has it: drop it, or use"
+        + " another --fault-schedule.";
   }
 
   /** The selected kinds of which no fault was effective and observed. */
