@@ -182,7 +182,7 @@ record RaftKvWorlds(Setup setup, Time time) {
     FileArchives.pack(folder, List.of("minos-node.jar", "runtime"), archive);
   }
 
-  private Cluster started(RemoteServers servers) throws ClusterFailed {
+  private Cluster started(RemoteServers<?> servers) throws ClusterFailed {
     Map<String, InetSocketAddress> clients = new TreeMap<>();
     Map<String, InetSocketAddress> admins = new TreeMap<>();
     try {
