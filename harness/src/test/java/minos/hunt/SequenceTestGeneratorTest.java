@@ -31,7 +31,7 @@ class SequenceTestGeneratorTest {
   @Test
   void comes_to_every_sequence() {
     Set<String> seen =
-        MANY.stream().flatMap(test -> test.faults().kinds().stream()).collect(Collectors.toSet());
+        MANY.stream().flatMap(test -> test.faults().names().stream()).collect(Collectors.toSet());
 
     SchedulePattern.knownSequences()
         .forEach(sequence -> assertTrue(seen.containsAll(sequence), sequence + " in " + seen));
@@ -62,7 +62,7 @@ class SequenceTestGeneratorTest {
   }
 
   private static boolean has(minos.run.Test test, String fault) {
-    return test.faults().kinds().stream().anyMatch(kind -> kind.startsWith(fault));
+    return test.faults().names().stream().anyMatch(kind -> kind.startsWith(fault));
   }
 
   private static minos.run.Test drawn(long seed, Map<Capability, String> lacks) {

@@ -66,7 +66,7 @@ class StaggeredTestGeneratorTest {
   }
 
   private static boolean has(minos.run.Test test, String fault) {
-    return test.faults().kinds().stream().anyMatch(kind -> kind.startsWith(fault));
+    return test.faults().names().stream().anyMatch(kind -> kind.startsWith(fault));
   }
 
   private static minos.run.Test drawn(long seed, boolean choosesServers) {

@@ -41,19 +41,19 @@ class SwarmTestGeneratorTest {
   void draws_every_kind_of_fault_some_time_but_a_few_at_a_time() {
     for (BuiltInFaultType group : EnumSet.complementOf(NOT_HUNTED)) {
       assertTrue(
-          MANY.stream().anyMatch(test -> test.faults().kinds().contains(group.label())),
+          MANY.stream().anyMatch(test -> test.faults().names().contains(group.label())),
           group::label);
     }
-    assertTrue(MANY.stream().allMatch(test -> test.faults().kinds().size() <= 5));
-    assertTrue(MANY.stream().noneMatch(test -> test.faults().kinds().isEmpty()));
+    assertTrue(MANY.stream().allMatch(test -> test.faults().names().size() <= 5));
+    assertTrue(MANY.stream().noneMatch(test -> test.faults().names().isEmpty()));
   }
 
   @Test
   void never_lets_members_leave_while_disks_forget() {
     MANY.forEach(test ->
         assertFalse(
-            test.faults().kinds().contains("wipe")
-                && test.faults().kinds().stream().anyMatch(fault -> fault.startsWith("members")),
+            test.faults().names().contains("wipe")
+                && test.faults().names().stream().anyMatch(fault -> fault.startsWith("members")),
             test::toString));
   }
 
@@ -66,14 +66,14 @@ class SwarmTestGeneratorTest {
 
     assertTrue(
         inOrder.stream()
-            .map(test -> test.faults().kinds())
+            .map(test -> test.faults().names())
             .anyMatch(faults ->
                 faults.getFirst().equals("clock-slow-leader")
                     && faults.getLast().equals("partition-leader")));
     for (minos.run.Test test : inOrder) {
       List<NamedFaults> kinds =
           NamedFaults.of(
-              test.faults().kinds(), new FaultSupport(test.deployment().nodes(), Map.of()));
+              test.faults().names(), new FaultSupport(test.deployment().nodes(), Map.of()));
       assertEquals(Optional.empty(), SchedulePattern.IN_ORDER.conflict(kinds, 5), test::toString);
       assertTrue(kinds.size() > 1, test::toString);
     }

@@ -56,6 +56,17 @@ class LivenessReproductionTest {
     assertShowsFailure(stored("replay latest"));
   }
 
+  @Test
+  void is_shrunk_if_it_is_only_a_broken_promise_of_availability() {
+    String test = "run --in sim --faults kill-all --time 8s --seed 1 --set availability=total";
+    assertEquals(ExitCode.INVALID, stored(test).exitCode());
+
+    EmbeddedCommandLine.Result least = stored("shrink latest --budget 5s");
+
+    assertEquals(ExitCode.INVALID, least.exitCode(), least::text);
+    assertTrue(least.text().contains("but the test requires all"), least::text);
+  }
+
   private static void assertShowsFailure(EmbeddedCommandLine.Result result) {
     assertEquals(ExitCode.of(Validity.INVALID), result.exitCode(), result::text);
     assertTrue(result.text().contains("The nodes did not recover: "), result::text);

@@ -11,7 +11,7 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 import minos.history.write.JsonLines;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
@@ -37,7 +37,7 @@ class DeterminismTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
             new ClientPlan("register", 10, 100, 5),
-            new FaultPlan(
+            new FaultSelection(
                 List.of("partition", "kill", "pause", "packets", "clock", "disk"),
                 Optional.empty(),
                 FaultTiming.DEFAULT),

@@ -20,7 +20,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunResult;
 import minos.run.RunnableTest;
 import minos.run.Workload;
@@ -50,7 +50,7 @@ record FaultyRun(RunResult result, Verdict verdict) {
         new minos.run.Test(
             new Deployment("raft-kv", world, 5, flaws, ""),
             new ClientPlan("register", 10, 100, 5),
-            new FaultPlan(List.of(fault.split(",")), Optional.empty(), timing),
+            new FaultSelection(List.of(fault.split(",")), Optional.empty(), timing),
             length,
             seed);
     RaftKv system = new RaftKv();

@@ -18,7 +18,7 @@ import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.OpScript;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -117,7 +117,7 @@ class FigureEightTest {
                         "src/test/programs/course/raft.py",
                         rule)),
             new ClientPlan("read-write", PLACES, 0, PLACES).doing(operations()),
-            new FaultPlan(cuts.labels(), Optional.of(cuts), FaultTiming.DEFAULT),
+            new FaultSelection(cuts.labels(), Optional.of(cuts), FaultTiming.DEFAULT),
             Duration.ofSeconds(10),
             1);
     return Cs3700Programs.judged(test, folder);

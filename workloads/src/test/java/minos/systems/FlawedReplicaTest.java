@@ -14,7 +14,7 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A replica of the course with a known bug")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FlawedReplicaTest {
-  private static final FaultPlan REIGNS =
+  private static final FaultSelection REIGNS =
       plan(SchedulePattern.TURNS, Duration.ofMillis(2_500), "partition-leader");
 
   /** Who is late lacks what is committed, and is asked for its vote. */
-  private static final FaultPlan LATE_VOTERS =
+  private static final FaultSelection LATE_VOTERS =
       plan(
           SchedulePattern.IN_ORDER,
           Duration.ofSeconds(4),
@@ -49,15 +49,15 @@ class FlawedReplicaTest {
         arguments("RP01", REIGNS), arguments("RD01", REIGNS), arguments("EL06", LATE_VOTERS));
   }
 
-  private static FaultPlan plan(SchedulePattern rhythm, Duration interval, String... faults) {
-    return new FaultPlan(
+  private static FaultSelection plan(SchedulePattern rhythm, Duration interval, String... faults) {
+    return new FaultSelection(
         List.of(faults), Optional.empty(), new FaultTiming(rhythm, Optional.of(interval)));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("flawsAndWhatExposesThem")
   @Tag("nightly")
-  void is_found_out(String flaw, FaultPlan faults) throws Exception {
+  void is_found_out(String flaw, FaultSelection faults) throws Exception {
     Validity found = Validity.UNKNOWN;
     for (long seed = 1; seed <= TRIES && found != Validity.INVALID; seed++) {
       found = run(flaw, faults, seed);
@@ -66,7 +66,7 @@ class FlawedReplicaTest {
     assertEquals(Validity.INVALID, found);
   }
 
-  private Validity run(String flaw, FaultPlan faults, long seed) throws Exception {
+  private Validity run(String flaw, FaultSelection faults, long seed) throws Exception {
     minos.run.Test test =
         new minos.run.Test(
             new Deployment("cs3700", World.PROCESS, 5, List.of(), "")

@@ -20,7 +20,7 @@ import minos.hunt.Hunt;
 import minos.hunt.Trial;
 import minos.hunt.TrialConditions;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -142,7 +142,7 @@ class HuntTest {
             new minos.run.Test(
                 new Deployment("raft-kv", World.SIM, 3, List.of(flaws), ""),
                 new ClientPlan("register", 10, 100, 5),
-                new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+                new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
                 Duration.ofSeconds(3),
                 1),
             ObjectWorkloads.REGISTER,
@@ -177,7 +177,7 @@ class HuntTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
             new ClientPlan("", 10, 100, 5),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(20),
             1);
     return new Hunt(

@@ -36,7 +36,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunnableTest;
@@ -139,7 +139,7 @@ class ScriptedFaultsTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, NODES.size(), List.of(), ""),
             new ClientPlan("register", 5, 50, 3),
-            new FaultPlan(faults.labels(), Optional.of(faults), FaultTiming.DEFAULT),
+            new FaultSelection(faults.labels(), Optional.of(faults), FaultTiming.DEFAULT),
             TIME,
             7);
     RaftKv system = new RaftKv();

@@ -14,7 +14,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.hunt.BugDetector;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
@@ -100,7 +100,8 @@ class ShrinkTest {
     return new minos.run.Test(
         new Deployment("raft-kv", World.SIM, 5, flaw.isEmpty() ? List.of() : List.of(flaw), ""),
         new ClientPlan("register", 10, 100, 5),
-        new FaultPlan(List.of("partition", "kill", "pause"), Optional.empty(), FaultTiming.DEFAULT),
+        new FaultSelection(
+            List.of("partition", "kill", "pause"), Optional.empty(), FaultTiming.DEFAULT),
         Duration.ofSeconds(30),
         seed);
   }

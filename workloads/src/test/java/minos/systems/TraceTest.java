@@ -20,7 +20,7 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
 import minos.trace.RunTrace;
 import minos.trace.SimulationTracer;
@@ -43,7 +43,7 @@ class TraceTest {
       new minos.run.Test(
           new Deployment("raft-kv", World.SIM, 3, List.of(), ""),
           new ClientPlan("register", 3, 50, 2),
-          new FaultPlan(
+          new FaultSelection(
               List.of("kill-leader", "partition-leader"), Optional.empty(), FaultTiming.DEFAULT),
           Duration.ofSeconds(8),
           7);

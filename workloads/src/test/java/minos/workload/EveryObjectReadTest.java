@@ -26,7 +26,7 @@ import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultTiming;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.OperationEffect;
 import minos.run.RunPlan;
 import minos.run.RunResult;
@@ -68,7 +68,7 @@ class EveryObjectReadTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, NODES, List.of(), ""),
             new ClientPlan(name, 6, 200, 4).with(new WorkloadSettings(settings)),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(10),
             1);
     VirtualTime time = new VirtualTime();

@@ -17,7 +17,7 @@ import minos.generate.Generator;
 import minos.generate.Generator.Next;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.OpScript;
 import minos.run.RunPlan;
 import minos.run.Workload;
@@ -58,7 +58,7 @@ class FinalReadsOfEventualWorkloadsTest {
         new minos.run.Test(
             new Deployment("any", World.PROCESS, 3, List.of(), ""),
             clients,
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
             1);
     Generator reads =

@@ -15,7 +15,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.WorkloadSettings;
 import minos.run.loop.SimulatedRun;
 import minos.systems.RaftKv;
@@ -116,7 +116,7 @@ class MixedWorkloadTest {
             new minos.run.Test(
                 new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
                 new ClientPlan("mixed", 10, 100, 4).with(new WorkloadSettings(settings)),
-                new FaultPlan(faults, Optional.empty(), FaultTiming.DEFAULT),
+                new FaultSelection(faults, Optional.empty(), FaultTiming.DEFAULT),
                 LOAD,
                 1),
             new MixedWorkload(),

@@ -30,7 +30,7 @@ import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.Coverage;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.Workload;
@@ -167,7 +167,7 @@ class WorkloadsTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, NODES, flaws, ""),
             new ClientPlan(workload.name(), 10, 100, 5),
-            new FaultPlan(List.of("partition", "kill", "pause"), script, FaultTiming.DEFAULT),
+            new FaultSelection(List.of("partition", "kill", "pause"), script, FaultTiming.DEFAULT),
             Duration.ofSeconds(20),
             seed);
     SystemUnderTest.Setup setup = new SystemUnderTest.Setup("workloads", test.deployment(), seed);

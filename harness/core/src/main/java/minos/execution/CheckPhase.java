@@ -25,10 +25,10 @@ import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.results.logs.NodeLogs;
 import minos.run.TimedCheck;
+import minos.run.trust.RunVerdicts;
 
 /** Checks the recorded history of a run, and stores the verdict. */
 final class CheckPhase {

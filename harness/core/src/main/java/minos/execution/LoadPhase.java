@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.check.online.LinearizabilityMonitor;
@@ -21,7 +20,6 @@ import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
 import minos.log.MinosLog;
 import minos.results.RunInfo;
-import minos.results.RunVerdicts;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
 import minos.run.DescribedStore;
@@ -30,10 +28,10 @@ import minos.run.RunResult;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.FinalCheck;
 import minos.run.loop.Runner;
-import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.NotTestedFinder;
 import minos.run.trust.RunFindings;
 import minos.run.trust.RunTrustCheck;
+import minos.run.trust.RunVerdicts;
 import minos.time.Time;
 import minos.time.WallClock;
 import minos.untested.NotTested;
@@ -143,7 +141,7 @@ final class LoadPhase {
               .withMessages(cluster.messages())
               .withFlawDeviations(cluster.flawDeviations())
               .withLoad(result.phases().getFirst().endNanos()),
-          secrets.mask(withStopReason(withAvailability(runVerdict, result), result, live)),
+          secrets.mask(withStopReason(runVerdict, result, live)),
           result.faults().stream().map(secrets::mask).toList(),
           result.operations().coverage().with(notTested),
           live);
@@ -241,19 +239,6 @@ final class LoadPhase {
     return request.system().simulatesForeignCode()
         ? FinalCheck.REQUESTS_AND_SETTLING
         : FinalCheck.REQUESTS;
-  }
-
-  /** Makes the verdict invalid if fewer operations succeeded than the test requires. */
-  private Verdict withAvailability(Verdict runVerdict, RunResult result) {
-    return request
-        .test()
-        .clients()
-        .settings()
-        .availability()
-        .map(required -> AvailabilityCheck.of(result.total(), required))
-        .filter(availability -> availability.validity() == Validity.INVALID)
-        .map(tooFew -> RunTrustCheck.withFailures(List.of(tooFew), runVerdict))
-        .orElse(runVerdict);
   }
 
   /** Names the violation at which {@code --fail-fast} has stopped the run, if it has. */

@@ -15,8 +15,8 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.results.FileAccessException;
-import minos.results.RunVerdicts;
 import minos.results.logs.NodeLogs;
+import minos.run.trust.RunVerdicts;
 import minos.text.KeywordFilter;
 
 /**

@@ -20,13 +20,13 @@ import minos.results.KilledRuns;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
 import minos.run.BallastLimits;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
+import minos.run.trust.RunVerdicts;
 import minos.time.Time;
 import minos.time.WallClock;
 

@@ -16,8 +16,8 @@ import minos.cluster.ServerLogFormat;
 import minos.fault.FamilyTrait;
 import minos.fault.FaultRecord;
 import minos.results.FileAccessException;
-import minos.results.RunVerdicts;
 import minos.results.logs.NodeLogs;
+import minos.run.trust.RunVerdicts;
 import minos.text.KeywordFilter;
 
 /**

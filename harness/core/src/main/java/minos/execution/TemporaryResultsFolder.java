@@ -12,9 +12,9 @@ import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.run.trust.RunTrustCheck;
+import minos.run.trust.RunVerdicts;
 
 /** Runs whose files are deleted, except for those that are moved to the results of the user. */
 public record TemporaryResultsFolder(Path folder) implements AutoCloseable {

@@ -141,17 +141,6 @@ public record NamedFaults(String name, List<Fault> faults) {
     return names.stream().map(name -> named(name, support)).toList();
   }
 
-  /**
-   * The names that these kinds lack; none of {@code all} and {@code available}, which name no
-   * fault.
-   */
-  public static List<String> leftOut(List<String> names, List<NamedFaults> kinds) {
-    return names.stream()
-        .filter(name -> !name.equals(ALL) && !name.equals(AVAILABLE))
-        .filter(name -> kinds.stream().noneMatch(kind -> kind.name().equals(name)))
-        .toList();
-  }
-
   /** Makes a kind of each fault that the store defines, so that schedules give each a turn. */
   private Stream<NamedFaults> splitCustom() {
     return family() != Fault.Family.CUSTOM

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum BugDetector {
   /** Checks the system's own invariants after each of its steps. */
   INVARIANT,
-  /** Checks only the history, with the checker of the workload; works for every store. */
+  /** Checks only what clients saw, as any run does; works for every store. */
   HISTORY,
   /** Detects nodes that end by themselves, mostly because an assertion failed. */
   NODE,

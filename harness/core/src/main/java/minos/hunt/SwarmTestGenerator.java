@@ -24,7 +24,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.generate.Seed;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.Test;
 
 /**
@@ -138,9 +138,10 @@ final class SwarmTestGenerator {
         .withTime(time);
   }
 
-  static FaultPlan faultPlan(List<String> faults, SchedulePattern schedule, long intervalMillis) {
+  static FaultSelection faultPlan(
+      List<String> faults, SchedulePattern schedule, long intervalMillis) {
     FaultTiming timing = new FaultTiming(schedule, Optional.of(Duration.ofMillis(intervalMillis)));
-    return new FaultPlan(faults, Optional.empty(), timing);
+    return new FaultSelection(faults, Optional.empty(), timing);
   }
 
   /**

@@ -27,6 +27,7 @@ import minos.run.loop.FinalCheck;
 import minos.run.loop.RunAbortedException;
 import minos.run.loop.Runner;
 import minos.run.trust.RunFindings;
+import minos.run.trust.RunVerdicts;
 import minos.time.CpuTime;
 import minos.time.Time;
 
@@ -125,18 +126,14 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       Runner active =
           new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
 
-      RunFindings findings =
-          active.run(
-              run,
-              detectors.contains(BugDetector.LIVENESS) ? FinalCheck.LIVENESS : FinalCheck.NONE);
-
+      RunFindings findings = active.run(run, finalCheck(detectors));
       Verdict ofHistory =
           new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
+      Verdict ofClients = RunVerdicts.combine(ofHistory, findings.verdict(false));
       requireTime(isOver);
-      Map<BugDetector, Detection> seen = detections(ofHistory, findings, cluster);
+      Map<BugDetector, Detection> seen = detections(ofClients, findings, cluster);
       seen.keySet().retainAll(detectors);
-      Optional<String> doubt =
-          seen.isEmpty() ? doubt(ofHistory, findings.verdict(false)) : Optional.empty();
+      Optional<String> doubt = seen.isEmpty() ? doubt(ofClients) : Optional.empty();
       return new Outcome(
           seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
@@ -151,12 +148,24 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
+  private FinalCheck finalCheck(Set<BugDetector> detectors) {
+    if (detectors.contains(BugDetector.LIVENESS)) {
+      return FinalCheck.LIVENESS;
+    }
+    // Without a promise of recovery, unanswered requests cannot make the run fail.
+    return test.faults().recovery().isPresent() ? FinalCheck.REQUESTS : FinalCheck.NONE;
+  }
+
   private static Map<BugDetector, Detection> detections(
-      Verdict ofHistory, RunFindings findings, Cluster cluster) {
+      Verdict ofClients, RunFindings findings, Cluster cluster) {
     long ended = findings.endNanos();
     Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
-    if (ofHistory.validity() == Validity.INVALID) {
-      seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
+    if (ofClients.validity() == Validity.INVALID) {
+      String title =
+          RunVerdicts.failedCheckOfRun(ofClients)
+              .map(check -> "the check of " + check + " fails")
+              .orElse("the history violates its model");
+      seen.put(BugDetector.HISTORY, new Detection(ended, title));
     }
     List<String> deaths = findings.result().servers().deaths();
     if (!deaths.isEmpty()) {
@@ -173,11 +182,10 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     return seen;
   }
 
-  private static Optional<String> doubt(Verdict ofHistory, Verdict ofRun) {
-    Verdict unknown = ofRun.validity() == Validity.UNKNOWN ? ofRun : ofHistory;
-    return ofHistory.validity().and(ofRun.validity()) == Validity.UNKNOWN
+  private static Optional<String> doubt(Verdict verdict) {
+    return verdict.validity() == Validity.UNKNOWN
         ? Optional.of(
-            unknown.reasons().stream().findFirst().orElse("The history could not be checked."))
+            verdict.reasons().stream().findFirst().orElse("The history could not be checked."))
         : Optional.empty();
   }
 }

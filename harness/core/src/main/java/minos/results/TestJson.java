@@ -78,7 +78,7 @@ final class TestJson {
       }
     }
     write(test.deployment(), fields);
-    test.faults().kinds().forEach(fields.putArray("faults")::add);
+    test.faults().names().forEach(fields.putArray("faults")::add);
     test.faults().script().ifPresent(script -> put(script, fields));
     test.partSeeds()
         .values()

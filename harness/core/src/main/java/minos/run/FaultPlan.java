@@ -1,70 +1,48 @@
 package minos.run;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.cluster.ClusterFailed;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.FaultTiming;
+import minos.generate.Seed;
+import minos.run.PartSeeds.Part;
 
 /**
- * Which faults are injected during a run and when, and what has to be true after they are healed.
+ * The faults that a run injects into its cluster, and when.
  *
- * @param kinds names as {@code --faults} takes them; empty for no faults
- * @param script exact faults with times and targets; empty for random faults of {@code kinds}
- * @param timing of random faults
- * @param recovery the time in which the store has to serve clients again once all faults are
- *     healed; empty if that was not promised
- * @param checksNodes whether failures of nodes that clients may not notice make the run invalid
+ * @param kinds empty for no faults
+ * @param script source of the schedule; empty if it is random
+ * @param seed for the targets of faults
+ * @param canAimAtLeader whether the system tells who leads
+ * @param needsEachKind whether the user chose the kinds, so that each must have its turn
+ * @param unscheduled those that the user named, but for which the schedule has no place
  */
 public record FaultPlan(
-    List<String> kinds,
+    List<NamedFaults> kinds,
+    FaultSchedule schedule,
     Optional<FaultScript> script,
-    FaultTiming timing,
-    Optional<Duration> recovery,
-    boolean checksNodes) {
+    Seed seed,
+    boolean canAimAtLeader,
+    boolean needsEachKind,
+    List<NamedFaults> unscheduled) {
 
-  /** Creates a plan without a promise that the store recovers. */
-  public FaultPlan(List<String> kinds, Optional<FaultScript> script, FaultTiming timing) {
-    this(kinds, script, timing, Optional.empty(), false);
-  }
-
-  /**
-   * Refuses to go on if these faults cannot be injected. Without a fault that the user selected by
-   * its name, a run would not be what the user asked for.
-   */
-  public void require(FaultSupport support) throws ClusterFailed {
-    try {
-      Optional<String> conflict =
-          timing.pattern().conflict(NamedFaults.of(kinds, support), support.nodes());
-      if (conflict.isPresent()) {
-        throw new ClusterFailed(conflict.get());
-      }
-    } catch (IllegalArgumentException e) {
-      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  /** As {@code --faults} takes them. */
-  public String label() {
-    return kinds.isEmpty() ? "none" : String.join(",", kinds);
-  }
-
-  /** A copy that injects exactly the faults of a script; no faults without one. */
-  public FaultPlan scripted(Optional<FaultScript> other) {
+  static FaultPlan of(Test test, FaultSupport support, boolean tellsWhoLeads) {
+    FaultSelection selected = test.faults();
+    List<NamedFaults> kinds = selected.scheduled(support);
+    Seed seed = new Seed(test.seed(Part.FAULTS));
     return new FaultPlan(
-        other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery, checksNodes);
-  }
-
-  /** A copy with other faults and the same timing. */
-  public FaultPlan of(List<String> others) {
-    return new FaultPlan(others, script, timing, recovery, checksNodes);
-  }
-
-  /** A copy that also checks the nodes, if that is wanted. */
-  public FaultPlan checkingNodes(boolean wanted) {
-    return new FaultPlan(kinds, script, timing, recovery, checksNodes || wanted);
+        tellsWhoLeads ? kinds : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
+        selected
+            .script()
+            .map(FaultScript::schedule)
+            .orElseGet(() ->
+                selected.timing().schedule(kinds, test.roles(), test.time(), seed.child("faults"))),
+        selected.script(),
+        seed.child("nemesis"),
+        tellsWhoLeads,
+        !selected.names().equals(List.of(NamedFaults.AVAILABLE)),
+        selected.unscheduled(support));
   }
 }

@@ -1,7 +1,6 @@
 package minos.run;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
@@ -11,10 +10,6 @@ import minos.check.weaker.StaleReads;
 import minos.cluster.StateRequest;
 import minos.cluster.capability.ClientRouting;
 import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultSchedule;
-import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -29,7 +24,7 @@ import minos.run.PartSeeds.Part;
 public record RunPlan(
     Operations operations,
     Clients clients,
-    Faults faults,
+    FaultPlan faults,
     Duration time,
     RunTimeouts limits,
     Deep deep) {
@@ -98,23 +93,6 @@ public record RunPlan(
   public record Adaptive(double rateMax, boolean rereads, Seed seed) {}
 
   /**
-   * @param kinds selected faults; empty for none
-   * @param script source of the schedule; empty if it is random
-   * @param seed for the targets of faults
-   * @param canAimAtLeader whether the system tells who leads
-   * @param needsEachKind whether the user chose the kinds, so that each must have its turn
-   * @param unscheduled those that the user named, but for which the schedule has no place
-   */
-  public record Faults(
-      List<NamedFaults> kinds,
-      FaultSchedule schedule,
-      Optional<FaultScript> script,
-      Seed seed,
-      boolean canAimAtLeader,
-      boolean needsEachKind,
-      List<String> unscheduled) {}
-
-  /**
    * The plan of a test, with the default time limits.
    *
    * @param support the faults that the system supports
@@ -136,7 +114,7 @@ public record RunPlan(
             settings.surge(),
             system.clientsSwitchNodes(),
             adaptive(test)),
-        faults(test, kinds(test, support), system.tellsWhoLeads()),
+        FaultPlan.of(test, support, system.tellsWhoLeads()),
         test.time(),
         test.faults().recovery().map(limits::promising).orElse(limits),
         deep(test, workload, system));
@@ -181,23 +159,6 @@ public record RunPlan(
         tried -> NodeSwitches.anywhere(workload.nextAttempt(tried)));
   }
 
-  private static Faults faults(Test test, List<NamedFaults> kinds, boolean tellsWhoLeads) {
-    Seed seed = new Seed(test.seed(Part.FAULTS));
-    Optional<FaultScript> script = test.faults().script();
-    FaultTiming timing = test.faults().timing();
-    return new Faults(
-        tellsWhoLeads ? kinds : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
-        script
-            .map(FaultScript::schedule)
-            .orElseGet(
-                () -> timing.schedule(kinds, test.roles(), test.time(), seed.child("faults"))),
-        script,
-        seed.child("nemesis"),
-        tellsWhoLeads,
-        !test.faults().kinds().equals(List.of(NamedFaults.AVAILABLE)),
-        script.isPresent() ? List.of() : NamedFaults.leftOut(test.faults().kinds(), kinds));
-  }
-
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {
     Generator load = workload.generator(options);
     OptionalInt reads = options.settings().readsPerNode();
@@ -222,16 +183,5 @@ public record RunPlan(
             });
     long pause = workload.pauseBeforeFinalReads().toNanos();
     return pause == 0 ? reads : Generators.delay(pause, reads);
-  }
-
-  static List<NamedFaults> kinds(Test test, FaultSupport support) {
-    return test.faults()
-        .script()
-        .map(FaultScript::kinds)
-        .orElseGet(() ->
-            test.faults()
-                .timing()
-                .pattern()
-                .used(NamedFaults.of(test.faults().kinds(), support), support.nodes()));
   }
 }

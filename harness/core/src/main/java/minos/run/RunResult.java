@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunResult(
     Operations operations,
-    RunPlan.Faults asked,
+    FaultPlan asked,
     List<FaultRecord> faults,
     Servers servers,
     List<Span> phases,

@@ -38,7 +38,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
    */
   public SystemUnderTest.Setup setup(String run, boolean keep, boolean watched) {
     Set<Capability> needs =
-        RunPlan.kinds(test, support(Map.of())).stream()
+        test.faults().scheduled(support(Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
             .map(Fault::needs)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -64,7 +64,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
 
   /** The faults that the test selects, before they are adapted to what the system tells. */
   public List<NamedFaults> faults(StoreFaults cluster) {
-    return RunPlan.kinds(test, support(cluster.lacks()));
+    return test.faults().scheduled(support(cluster.lacks()));
   }
 
   /** What a run does with a cluster that has started. */

@@ -20,14 +20,14 @@ import minos.generate.Seed;
 public record Test(
     Deployment deployment,
     ClientPlan clients,
-    FaultPlan faults,
+    FaultSelection faults,
     Duration time,
     long seed,
     PartSeeds partSeeds) {
 
   /** Creates a test with one seed for all parts. */
   public Test(
-      Deployment deployment, ClientPlan clients, FaultPlan faults, Duration time, long seed) {
+      Deployment deployment, ClientPlan clients, FaultSelection faults, Duration time, long seed) {
     this(deployment, clients, faults, time, seed, PartSeeds.NONE);
   }
 
@@ -63,7 +63,7 @@ public record Test(
                 options.get(RunOptions.RATE),
                 options.get(RunOptions.KEYS))
             .with(new WorkloadSettings(settings)),
-        new FaultPlan(
+        new FaultSelection(
             NamedFaults.names(options.get(RunOptions.FAULTS)),
             Optional.empty(),
             options.faultTiming(),
@@ -82,7 +82,7 @@ public record Test(
     return new Test(deployment, other, faults, time, seed, partSeeds);
   }
 
-  public Test with(FaultPlan other) {
+  public Test with(FaultSelection other) {
     return new Test(deployment, clients, other, time, seed, partSeeds);
   }
 

@@ -24,7 +24,7 @@ import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.OpScript;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -248,7 +248,7 @@ class RunInfoTest {
     return new minos.run.Test(
         new Deployment("raft-kv", World.DOCKER, 3, List.of("RD01", "CL01"), "my image:1"),
         new ClientPlan("register", 7, 0.5, 2),
-        new FaultPlan(List.of(fault), script, FaultTiming.DEFAULT),
+        new FaultSelection(List.of(fault), script, FaultTiming.DEFAULT),
         Duration.ofMillis(1_500),
         -9);
   }

@@ -126,7 +126,7 @@ class RunPlanTest {
       return new minos.run.Test(
           new Deployment("map", World.SIM, nodes, List.of(), ""),
           new ClientPlan("reads", 4, rate, 2),
-          new FaultPlan(List.of("partition", "kill"), Optional.empty(), FaultTiming.DEFAULT),
+          new FaultSelection(List.of("partition", "kill"), Optional.empty(), FaultTiming.DEFAULT),
           Duration.ofSeconds(20),
           seed);
     }

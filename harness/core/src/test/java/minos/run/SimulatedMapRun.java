@@ -71,7 +71,7 @@ public final class SimulatedMapRun {
             finalReads,
             nextAttempt),
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
-        new RunPlan.Faults(
+        new FaultPlan(
             faultScript.map(FaultScript::kinds).orElse(kinds),
             faultScript
                 .map(FaultScript::schedule)

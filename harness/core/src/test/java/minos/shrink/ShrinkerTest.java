@@ -22,7 +22,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -95,7 +95,7 @@ class ShrinkerTest {
         new minos.run.Test(
             new Deployment("any", World.PROCESS, 5, List.of(), "").numberedFrom(0),
             new ClientPlan("register", 6, 1, 1),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
             1);
     RunSchedule whole =

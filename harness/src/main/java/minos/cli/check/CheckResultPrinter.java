@@ -21,8 +21,8 @@ import minos.report.statistics.OperationCounts;
 import minos.report.terminal.CheckReportText;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
-import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
+import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -31,11 +31,11 @@ import minos.report.statistics.OperationCounts;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.TimedCheck;
 import minos.run.Workload;
+import minos.run.trust.RunVerdicts;
 import minos.run.trust.SuccessRate;
 
 /** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */

@@ -27,6 +27,7 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.run.trust.RunTrustCheck;
+import minos.run.trust.RunVerdicts;
 import minos.suite.CaseRunResult;
 import minos.time.WallClock;
 
@@ -106,6 +107,8 @@ public final class CaseRunResultFactory {
         failure
             .map(StoreFailure::words)
             .or(() -> Contradiction.of(outcome.verdict()).map(Contradiction::rule))
+            .or(() ->
+                RunVerdicts.failedCheckOfRun(outcome.verdict()).map(it -> "failed check of " + it))
             .orElse("not linearizable");
     // All aggregate checks have this one name for what they find.
     anomaly =

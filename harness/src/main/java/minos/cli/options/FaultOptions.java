@@ -22,17 +22,17 @@ import minos.fault.schedule.SchedulePattern;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
 import minos.results.Scenario;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunDescription;
 
-/** Turns the options that choose faults and their times into a plan. */
+/** Turns the options that choose faults and their times into a selection. */
 public final class FaultOptions {
   private FaultOptions() {}
 
   /**
    * @param lacks capabilities that are missing where the nodes run, and why
    */
-  static FaultPlan plan(
+  static FaultSelection selection(
       RunDescription options, SystemUnderTest system, int nodes, Map<Capability, String> lacks)
       throws BadArguments {
     FaultTiming timing = options.faultTiming();
@@ -45,21 +45,29 @@ public final class FaultOptions {
             + "--fault-interval");
     String asked = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
     List<String> own = ownFaults(timing, options.has(FAULTS));
-    FaultPlan plan =
-        new FaultPlan(
+    FaultSelection selection =
+        new FaultSelection(
             own.isEmpty() ? NamedFaults.names(asked) : own,
             Optional.empty(),
             timing,
             options.find(RECOVERY),
             options.get(CHECK_NODES));
     if (options.has(FAULT_SCRIPT)) {
-      plan = plan.scripted(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
+      selection = selection.scripted(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
     }
-    requirePossible(
-        plan,
-        FaultSupport.of(system, nodes, lacks),
-        options.has(FAULT_SCRIPT) ? "--fault-script" : "--faults " + asked);
-    return plan;
+    requirePossible(selection, FaultSupport.of(system, nodes, lacks), source(options, asked, own));
+    return selection;
+  }
+
+  /** Where the faults come from, in the words of the user. */
+  private static String source(RunDescription options, String asked, List<String> ofSchedule) {
+    if (options.has(FAULT_SCRIPT)) {
+      return "--fault-script " + options.get(FAULT_SCRIPT);
+    }
+    if (!ofSchedule.isEmpty()) {
+      return "--fault-schedule " + options.faultTiming().pattern().label();
+    }
+    return "--faults " + asked + (options.has(FAULTS) ? "" : " (the default)");
   }
 
   /**
@@ -79,13 +87,11 @@ public final class FaultOptions {
   /**
    * @param source of the faults, with which the message begins
    */
-  public static void requirePossible(FaultPlan plan, FaultSupport support, String source)
+  public static void requirePossible(FaultSelection selection, FaultSupport support, String source)
       throws BadArguments {
-    SchedulePattern schedule = plan.timing().pattern();
+    SchedulePattern schedule = selection.timing().pattern();
     Optional<String> conflict =
-        ArgumentChecks.parsed(
-            source + ": ",
-            () -> schedule.conflict(NamedFaults.of(plan.kinds(), support), support.nodes()));
+        ArgumentChecks.parsed(source + ": ", () -> selection.conflict(support));
     BadArguments.unless(
         conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
   }

@@ -10,7 +10,7 @@ import minos.cluster.SystemUnderTest;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.fault.target.ExplicitTargetNodes;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 
 /** Decides whether the nodes of a run are numbered from 0 or from 1. */
 public final class FirstNodeNumber {
@@ -23,7 +23,8 @@ public final class FirstNodeNumber {
    *
    * @throws BadArguments if a fault names a node that does not exist either way
    */
-  public static int first(SystemUnderTest tested, int nodes, FaultPlan faults) throws BadArguments {
+  public static int first(SystemUnderTest tested, int nodes, FaultSelection faults)
+      throws BadArguments {
     Set<String> named = named(faults);
     List<String> names = Deployment.nodeNames(tested.firstNode(), nodes);
     if (names.containsAll(named)) {
@@ -36,11 +37,11 @@ public final class FirstNodeNumber {
     return 1;
   }
 
-  private static Set<String> named(FaultPlan faults) {
+  private static Set<String> named(FaultSelection faults) {
     Stream<Fault> all =
         faults.script().isPresent()
             ? faults.script().get().entries().stream().map(FaultScript.Entry::fault)
-            : faults.kinds().stream().flatMap(kind -> Fault.recorded(kind).stream());
+            : faults.names().stream().flatMap(kind -> Fault.recorded(kind).stream());
     return all.flatMap(fault -> named(fault).stream()).collect(Collectors.toSet());
   }
 

@@ -32,7 +32,7 @@ import minos.execution.RunRequest;
 import minos.local.CommandSplitter;
 import minos.results.Scenario;
 import minos.run.DescribedStore;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.Test;
 import minos.run.Workload;
@@ -82,7 +82,7 @@ public record ResolvedRun(
             scenario);
     run.requireNodes();
     run.requireSupport();
-    FaultPlan unused = FaultOptions.plan(options, system, run.nodes(), Map.of());
+    FaultSelection unused = FaultOptions.selection(options, system, run.nodes(), Map.of());
     InstalledExtensions.requireFlaws(options.get(FLAW), system);
     SettingsValidator.validate(
         Test.of(run.options().with(IN, World.SIM).with(SEED, 0L)).clients(), workload);
@@ -160,12 +160,12 @@ public record ResolvedRun(
     BadArguments.unless(
         world.relaysMessages() || !options.has(LATENCY),
         "--latency works only between processes on this machine; add --in process");
-    FaultPlan plan = FaultOptions.plan(options, system, nodes, system.lacks(world));
+    FaultSelection selection = FaultOptions.selection(options, system, nodes, system.lacks(world));
     Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, Map.of("", nodes)));
     Deployment deployment =
         test.deployment()
             .running(words(options.get(PROGRAM)))
-            .numberedFrom(FirstNodeNumber.first(system, nodes, plan))
+            .numberedFrom(FirstNodeNumber.first(system, nodes, selection))
             .of(system)
             .on(HostsOption.of(options, world, nodes));
     Isolation promised =
@@ -174,10 +174,13 @@ public record ResolvedRun(
     Duration time =
         options
             .find(TIME)
-            .or(() -> plan.script().map(script -> script.time(test.time())))
+            .or(() -> selection.script().map(script -> script.time(test.time())))
             .orElse(test.time());
     Test whole =
-        test.with(deployment).with(test.clients().promising(promised)).with(plan).withTime(time);
+        test.with(deployment)
+            .with(test.clients().promising(promised))
+            .with(selection)
+            .withTime(time);
     return scenario.map(it -> it.completed(whole)).orElse(whole);
   }
 

@@ -199,7 +199,8 @@ public final class HuntCommand implements Callable<Integer> {
         "--rate 0: must be a positive number of operations per second");
     BadArguments.unless(
         !options.get(RunOptions.SET).containsKey(WorkloadSettings.AVAILABILITY),
-        "--set availability: no detector of a hunt counts failed operations; drop this setting");
+        "--set availability: a hunt would take operations that fail under its faults for a flaw;"
+            + " drop this setting");
     return Test.of(
         options
             .with(RunOptions.IN, World.SIM)

@@ -21,7 +21,7 @@ import minos.fault.NamedFaults;
 import minos.hunt.BugDetector;
 import minos.hunt.Hunt;
 import minos.hunt.TrialConditions;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Workload;
@@ -133,10 +133,10 @@ final class HuntOptions {
     List<TrialConditions> conditions = new ArrayList<>();
     for (String each : faults(options)) {
       if (!each.equals(TrialConditions.SWARM)) {
-        FaultPlan plan =
-            new FaultPlan(NamedFaults.names(each), Optional.empty(), options.faultTiming());
-        FaultOptions.requirePossible(plan, support, "--faults " + each);
-        int unused = FirstNodeNumber.first(tested, support.nodes(), plan);
+        FaultSelection selection =
+            new FaultSelection(NamedFaults.names(each), Optional.empty(), options.faultTiming());
+        FaultOptions.requirePossible(selection, support, "--faults " + each);
+        int unused = FirstNodeNumber.first(tested, support.nodes(), selection);
       }
       chosen.keySet().forEach(workload -> conditions.add(new TrialConditions(workload, each)));
     }

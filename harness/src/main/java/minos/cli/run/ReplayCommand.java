@@ -27,7 +27,6 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultScript;
 import minos.hunt.ConfidenceInterval;
 import minos.results.FileAccessException;
@@ -35,13 +34,14 @@ import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.results.Scenario;
 import minos.results.SoftwareVersions;
-import minos.run.FaultPlan;
+import minos.results.VerdictJson;
+import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.run.trust.RunVerdicts;
 import minos.shrink.RunSchedule;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -138,7 +138,11 @@ public final class ReplayCommand implements Callable<Integer> {
       warnIfOtherVersion(RunInfo.read(before.get()).versions().minos());
     }
     results.prepare(console);
-    boolean watched = before.isPresent() && RunVerdicts.hasInternalViolation(before.get());
+    boolean watched =
+        before.isPresent()
+            && VerdictJson.ofRun(before.get(), RunVerdicts.RUN)
+                .filter(RunVerdicts::hasInternalViolation)
+                .isPresent();
     Validity worst = Validity.VALID;
     int failed = 0;
     boolean same = true;
@@ -271,14 +275,13 @@ public final class ReplayCommand implements Callable<Integer> {
         faults.isEmpty()
             ? Optional.empty()
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
-    FaultPlan plan = test.faults().scripted(script);
+    FaultSelection selection = test.faults().scripted(script);
     FaultSupport support = FaultSupport.of(extensions.system(there), there);
-    ArgumentChecks.parsed(
-        "in " + chosen.label() + ": ", () -> NamedFaults.of(plan.kinds(), support));
+    ArgumentChecks.parsed("in " + chosen.label() + ": ", () -> selection.resolve(support));
     Duration time = test.time().multipliedBy(slower);
     return test.with(there)
         .with(test.clients().slower(slower))
-        .with(plan)
+        .with(selection)
         .withTime(script.map(it -> it.time(time)).orElse(time));
   }
 

@@ -257,7 +257,7 @@ public final class RunCommand implements Callable<Integer> {
             + "), "
             + test.clients().workload()
             + ", "
-            + (test.faults().kinds().isEmpty() ? "no faults" : test.faults().label())
+            + (test.faults().names().isEmpty() ? "no faults" : test.faults().label())
             + ", "
             + Durations.label(test.time())
             + ", seed "

@@ -43,8 +43,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
                   ? ": the run could not be repeated within --budget "
                       + Durations.label(Duration.ofNanos(deadline.budgetNanos()))
                       + "; allow more time"
-                  : ": the failure does not reproduce; only a violation in the history, or a"
-                      + " failure of the nodes, can be shrunk"));
+                  : ": the run does not fail when it is repeated, so there is nothing to shrink"));
       return ExitCode.UNKNOWN;
     }
     RunSchedule least = smallest(found.get());

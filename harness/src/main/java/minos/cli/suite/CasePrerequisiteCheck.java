@@ -8,7 +8,6 @@ import minos.cli.options.ResolvedRun;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.suite.SuiteCase;
@@ -48,8 +47,7 @@ final class CasePrerequisiteCheck {
   }
 
   private static Optional<String> unpromisedFault(Test test, SystemUnderTest system) {
-    return NamedFaults.of(test.faults().kinds(), FaultSupport.of(system, test.deployment()))
-        .stream()
+    return test.faults().resolve(FaultSupport.of(system, test.deployment())).stream()
         .flatMap(kind -> system.promisesNothingUnder(kind.family().label()).stream())
         .findFirst();
   }

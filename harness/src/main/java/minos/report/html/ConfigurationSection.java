@@ -36,7 +36,7 @@ final class ConfigurationSection {
     test.deployment().variables().forEach((name, value) -> settings.put("var " + name, value));
     settings.put(
         "faults",
-        test.faults().kinds().isEmpty() ? "none" : String.join(", ", test.faults().kinds()));
+        test.faults().names().isEmpty() ? "none" : String.join(", ", test.faults().names()));
     settings.put(
         "flaws",
         test.deployment().flaws().isEmpty()

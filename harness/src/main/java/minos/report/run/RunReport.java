@@ -22,8 +22,8 @@ import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.run.Test;
+import minos.run.trust.RunVerdicts;
 
 /**
  * Everything that a report shows about a run.

@@ -85,9 +85,9 @@ public final class VerdictLine {
             ? ""
             : " (flaw " + String.join(", ", test.deployment().flaws()) + ")";
     String faults =
-        test.faults().kinds().isEmpty()
+        test.faults().names().isEmpty()
             ? "no faults"
-            : test.faults().kinds().stream()
+            : test.faults().names().stream()
                 .map(name -> realName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));

@@ -107,7 +107,7 @@ class ReplayCommandTest {
     TestCommandLine.Result shrunk = shell("shrink", run.toString());
 
     assertEquals(2, shrunk.code());
-    assertTrue(shrunk.err().contains("does not reproduce"), shrunk.err());
+    assertTrue(shrunk.err().contains("does not fail when it is repeated"), shrunk.err());
   }
 
   @Test

@@ -30,12 +30,12 @@ import minos.history.Operation;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.run.ClientPlan;
 import minos.run.Coverage;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.Test;
+import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 
 /** Reports of invented runs, for tests. */
@@ -52,7 +52,7 @@ public final class SampleReports {
     return new Test(
         new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
         new ClientPlan("register", concurrency, 100, 5),
-        new FaultPlan(List.of("partition", "kill"), Optional.empty(), FaultTiming.DEFAULT),
+        new FaultSelection(List.of("partition", "kill"), Optional.empty(), FaultTiming.DEFAULT),
         Duration.ofSeconds(30),
         8123);
   }

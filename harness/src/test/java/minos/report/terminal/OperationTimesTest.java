@@ -22,7 +22,7 @@ import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.report.run.OperationTimes;
 import minos.report.run.SampleReports;
-import minos.results.RunVerdicts;
+import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

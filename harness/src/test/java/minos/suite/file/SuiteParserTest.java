@@ -129,7 +129,7 @@ class SuiteParserTest {
           suite: a/budget: soon/matrix: {} | 2: 'budget' is 'soon'; expected a duration, such as 30m or 6h
           suite: a/retries: -1/matrix: {} | 2: 'retries' is '-1'; expected a number from 0 to 10
           suite: a/tolerance: {p99: much}/matrix: {} | 2: 'p99' is 'much'; expected a share, such as 50%
-          suite: a/matrix: 7 | 2: 'matrix' is '7'; expected keys and values, such as 'seed: 1'
+          suite: a/matrix: 7 | 2: 'matrix' is '7'; expected keys and values, as in '{key: value}'
           suite: a/matrix:/  seed: x | 3: 'seed' is 'x'; expected a number, a range such as 1..20, or a list of both
           suite: a/matrix:/  seed: 9..1 | 3: 'seed' is 9..1; expected a range from the lower to the higher seed, with at most 100000 seeds
           suite: a/matrix:/  seed: [] | 3: 'seed' is an empty list; remove it, or add a value

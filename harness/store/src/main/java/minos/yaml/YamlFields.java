@@ -27,7 +27,7 @@ public record YamlFields(
     throw new MalformedYamlException(
         file,
         node.line(),
-        what + " is " + node.kind() + "; expected keys and values, such as 'seed: 1'");
+        what + " is " + node.kind() + "; expected keys and values, as in '{key: value}'");
   }
 
   /** Rejects unknown keys. */

@@ -15,7 +15,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.Register;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.sim.InMemoryRegisterSystem;
@@ -34,7 +34,7 @@ record InitialValueRegister(long initial) implements Workload {
         new Test(
             new Deployment("memory", World.SIM, 1, List.of(), ""),
             new ClientPlan("register", 3, rate, 1),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             time,
             7);
     return RunRequest.of(

@@ -29,11 +29,11 @@ import minos.generate.Seed;
 import minos.model.Register;
 import minos.results.RunFolder;
 import minos.results.RunOutcome;
-import minos.results.RunVerdicts;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunStatus;
 import minos.run.Workload;
+import minos.run.trust.RunVerdicts;
 import minos.sim.InMemoryRegisterSystem;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
@@ -122,7 +122,7 @@ class RunExecutionTest {
         new minos.run.Test(
             new Deployment("memory", World.SIM, 1, List.of(), ""),
             new ClientPlan("register", 3, 100, 1),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
             7);
     return RunRequest.of(test, new Failing(operations), system, results);

@@ -20,6 +20,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.history.write.HistoryWriter;
+import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunTimeouts;
 import minos.run.loop.Runner;
@@ -108,7 +109,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
     return new RunPlan(
         new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
         new RunPlan.Clients(CONCURRENCY, 1, 1, false, Optional.empty()),
-        new RunPlan.Faults(
+        new FaultPlan(
             List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true, true, List.of()),
         Duration.ofDays(1),
         RunTimeouts.DEFAULT,

@@ -23,7 +23,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.OpScript;
 import minos.run.Test;
 import minos.systems.cs3700.Cs3700;
@@ -55,7 +55,7 @@ final class CourseTestBuilder {
             .numberedFrom(Cs3700.FIRST_NODE),
         new ClientPlan("read-write", CLIENTS, 0, keys)
             .doing(requests(course.load(), keys, new Seed(seed).child("requests"))),
-        new FaultPlan(
+        new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
         Duration.ofNanos(end(course.load()) + nanos(1)),
         seed);

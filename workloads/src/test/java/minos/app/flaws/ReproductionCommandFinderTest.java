@@ -19,7 +19,7 @@ import minos.hunt.TrialConditions;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.systems.RaftKv;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
@@ -70,7 +70,7 @@ class ReproductionCommandFinderTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
             new ClientPlan("", 10, 100, 5),
-            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(60),
             1);
     List<TrialConditions> grounds =

@@ -8,7 +8,7 @@ import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.cluster.SystemUnderTest;
 import minos.fault.schedule.FaultTiming;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.systems.RaftKv;
 import minos.systems.maelstrom.Maelstrom;
 import org.junit.jupiter.api.DisplayName;
@@ -50,6 +50,6 @@ class FirstNodeNumberTest {
 
   private static int first(SystemUnderTest system, String fault) throws BadArguments {
     return FirstNodeNumber.first(
-        system, 5, new FaultPlan(List.of(fault), Optional.empty(), FaultTiming.DEFAULT));
+        system, 5, new FaultSelection(List.of(fault), Optional.empty(), FaultTiming.DEFAULT));
   }
 }

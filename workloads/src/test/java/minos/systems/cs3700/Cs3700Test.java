@@ -21,7 +21,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.Workload;
@@ -131,7 +131,7 @@ class Cs3700Test {
             new Deployment(SYSTEM.name(), World.PROCESS, 3, List.of(), "")
                 .running(Cs3700Programs.toy(manner)),
             new ClientPlan("read-write", 5, 200, 2),
-            new FaultPlan(
+            new FaultSelection(
                 faults.equals("none") ? List.of() : List.of(faults.split(",")),
                 Optional.empty(),
                 FaultTiming.DEFAULT),

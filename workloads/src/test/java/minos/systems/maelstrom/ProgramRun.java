@@ -21,7 +21,7 @@ import minos.generate.Generators;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.FaultSelection;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunTimeouts;
@@ -88,7 +88,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
                 .running(words)
                 .numberedFrom(system.firstNode()),
             new ClientPlan(name, CONCURRENCY, 200, KEYS),
-            new FaultPlan(
+            new FaultSelection(
                 faults.equals("none") ? List.of() : List.of(faults.split(",")),
                 Optional.empty(),
                 FaultTiming.DEFAULT),

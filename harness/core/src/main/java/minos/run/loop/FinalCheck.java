@@ -33,6 +33,12 @@ public enum FinalCheck {
             : Optional.empty();
     Optional<String> livenessFailure =
         this == LIVENESS && !result.stopped() ? recovery.violation(result) : Optional.empty();
-    return new RunFindings(result, endNanos, cluster.sighting(), unsettled, livenessFailure);
+    return new RunFindings(
+        result,
+        endNanos,
+        cluster.sighting(),
+        unsettled,
+        livenessFailure,
+        test.test().clients().settings().availability());
   }
 }

@@ -31,7 +31,9 @@ record FaultTrustCheck(RunResult result) {
     return Stream.of(
             result.faults().stream().flatMap(FaultTrustCheck::unproven),
             absent,
-            result.asked().unscheduled().stream().map(FaultTrustCheck::unscheduled),
+            result.asked().unscheduled().stream()
+                .map(NamedFaults::name)
+                .map(FaultTrustCheck::unscheduled),
             result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
         .flatMap(doubts -> doubts)
         .distinct()

@@ -17,13 +17,15 @@ import minos.run.RunResult;
  * @param brokenInvariant the first invariant that the nodes broke, if they were watched
  * @param unsettled a sentence on why the nodes did not settle, if only that was checked
  * @param livenessFailure see {@link ClusterRecoveryCheck#violation}, if that was checked
+ * @param requiredAvailability the share of operations that must succeed
  */
 public record RunFindings(
     RunResult result,
     long endNanos,
     Optional<Sighting> brokenInvariant,
     Optional<String> unsettled,
-    Optional<String> livenessFailure) {
+    Optional<String> livenessFailure,
+    Optional<Double> requiredAvailability) {
 
   private static final String INVARIANTS = "invariants";
   private static final String LIVENESS = "liveness";
@@ -35,7 +37,7 @@ public record RunFindings(
    *     invariant, a failure of liveness, or a node that ended by itself
    */
   public Verdict verdict(boolean checksNodes) {
-    Verdict trust = RunTrustCheck.of(result);
+    Verdict trust = seenByClients();
     List<Verdict> failures = failures();
     if (!checksNodes || (failures.isEmpty() && result.servers().deaths().isEmpty())) {
       return trust;
@@ -43,6 +45,16 @@ public record RunFindings(
     List<Verdict> parts = trust.parts().stream().map(RunFindings::crashAsInvalid).toList();
     return RunTrustCheck.withFailures(
         failures, new Verdict(trust.validity(), trust.checker(), trust.reasons(), parts));
+  }
+
+  /** Invalid if the store broke a promise to its clients, such as that of recovery. */
+  private Verdict seenByClients() {
+    Verdict trust = RunTrustCheck.of(result);
+    return requiredAvailability
+        .map(required -> AvailabilityCheck.of(result.total(), required))
+        .filter(availability -> availability.validity() == Validity.INVALID)
+        .map(tooFew -> RunTrustCheck.withFailures(List.of(tooFew), trust))
+        .orElse(trust);
   }
 
   private List<Verdict> failures() {

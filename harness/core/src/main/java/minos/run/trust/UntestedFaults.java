@@ -11,8 +11,9 @@ import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
 import minos.fault.FaultTopic;
 import minos.fault.FaultType;
+import minos.fault.NamedFaults;
 import minos.run.DescribedStore;
-import minos.run.RunPlan;
+import minos.run.FaultPlan;
 import minos.untested.NotTested;
 
 /**
@@ -20,8 +21,7 @@ import minos.untested.NotTested;
  *
  * @param described empty unless the user has described the store
  */
-record UntestedFaults(
-    FaultSupport support, RunPlan.Faults asked, Optional<DescribedStore> described) {
+record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedStore> described) {
   /** Those that the run cannot have, which is known before it begins. */
   Stream<NotTested> impossible() {
     return topics()
@@ -57,7 +57,11 @@ record UntestedFaults(
   }
 
   private boolean isSelected(FaultTopic topic) {
-    return asked.kinds().stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::has);
+    return has(asked.kinds(), topic);
+  }
+
+  private static boolean has(List<NamedFaults> kinds, FaultTopic topic) {
+    return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::has);
   }
 
   /**
@@ -83,6 +87,9 @@ record UntestedFaults(
   }
 
   private NotTested whyNotSelected(FaultTopic topic) {
+    if (has(asked.unscheduled(), topic)) {
+      return entry(topic, "the schedule has no place for it", "use another --fault-schedule");
+    }
     if (support.unpromised().contains(topic.family())) {
       return entry(
           topic,

@@ -23,7 +23,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.Coverage;
-import minos.run.RunPlan;
+import minos.run.FaultPlan;
 import minos.run.RunResult;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
@@ -85,7 +85,7 @@ class ClusterRecoveryCheckTest {
     RunResult calm =
         new RunResult(
             new RunResult.Operations(Map.of(), Map.of(), Map.of(), Coverage.NONE),
-            new RunPlan.Faults(
+            new FaultPlan(
                 List.of(),
                 FaultSchedule.NONE,
                 Optional.empty(),

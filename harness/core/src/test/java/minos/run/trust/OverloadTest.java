@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import minos.check.Verdict;
 import minos.generate.Generators;
-import minos.results.RunVerdicts;
 import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

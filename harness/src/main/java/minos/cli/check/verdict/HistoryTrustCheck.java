@@ -6,7 +6,7 @@ import minos.check.Verdicts;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.proof.Reason;
 import minos.history.read.event.MissingEventCounts;
-import minos.results.RunVerdicts;
+import minos.run.trust.RunVerdicts;
 import minos.run.trust.SuccessRate;
 
 /**

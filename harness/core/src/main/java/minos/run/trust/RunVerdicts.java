@@ -1,4 +1,4 @@
-package minos.results;
+package minos.run.trust;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +8,6 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reasons;
 import minos.run.Depth;
-import minos.run.trust.AvailabilityCheck;
-import minos.run.trust.RunTrustCheck;
 
 /** Combines the verdict on the clients' history with the verdict on the run itself. */
 public final class RunVerdicts {
@@ -38,6 +36,21 @@ public final class RunVerdicts {
         List.of(ofHistory, isViolation ? second : ofRun));
   }
 
+  /**
+   * The check that has made a {@linkplain #combine combined} verdict invalid, such as {@code
+   * availability}; empty if the history has, or nothing.
+   */
+  public static Optional<String> failedCheckOfRun(Verdict combined) {
+    return firstInvalidPart(combined)
+        .filter(part -> part.checker().equals(RUN))
+        .flatMap(RunVerdicts::firstInvalidPart)
+        .map(Verdict::checker);
+  }
+
+  private static Optional<Verdict> firstInvalidPart(Verdict verdict) {
+    return verdict.parts().stream().filter(part -> part.validity() == Validity.INVALID).findFirst();
+  }
+
   /** Adds a part to the verdict on the run itself. */
   public static Verdict and(Verdict ofRun, Verdict part) {
     return new Verdict(
@@ -51,11 +64,9 @@ public final class RunVerdicts {
    * Whether the nodes violated an invariant of their protocol or ended by themselves, which clients
    * may not have noticed.
    */
-  public static boolean hasInternalViolation(RunFolder folder) throws FileAccessException {
-    return VerdictJson.ofRun(folder, RUN)
-        .filter(ofRun -> ofRun.validity() == Validity.INVALID)
-        .filter(ofRun -> ofRun.parts().stream().noneMatch(RunVerdicts::isAboutClients))
-        .isPresent();
+  public static boolean hasInternalViolation(Verdict ofRun) {
+    return ofRun.validity() == Validity.INVALID
+        && ofRun.parts().stream().noneMatch(RunVerdicts::isAboutClients);
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import org.junit.jupiter.api.DisplayName;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The faults of a run whose servers turn out to keep their clocks")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class FaultPlanTest {
+class FaultSelectionTest {
   private static final FaultSupport WITHOUT_CLOCKS =
       new FaultSupport(3, Map.of())
           .without(
@@ -28,7 +29,7 @@ class FaultPlanTest {
   private static Optional<String> obstacle(SchedulePattern pattern, String... faults) {
     FaultTiming timing = new FaultTiming(pattern, Optional.of(Duration.ofSeconds(5)));
     try {
-      new FaultPlan(List.of(faults), Optional.empty(), timing).require(WITHOUT_CLOCKS);
+      new FaultSelection(List.of(faults), Optional.empty(), timing).require(WITHOUT_CLOCKS);
       return Optional.empty();
     } catch (ClusterFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -39,6 +40,16 @@ class FaultPlanTest {
   void go_on_without_clock_faults_if_the_user_selected_all() {
     assertEquals(Optional.empty(), obstacle(SchedulePattern.TURNS, "all"));
     assertEquals(Optional.empty(), obstacle(SchedulePattern.KNOWN_SEQUENCES, "all"));
+  }
+
+  @Test
+  void keep_a_named_fault_for_which_the_schedule_has_no_place() {
+    FaultTiming timing = new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.empty());
+    FaultSelection named =
+        new FaultSelection(List.of("partition", "kill", "disk-full"), Optional.empty(), timing);
+
+    assertEquals(NamedFaults.parse("disk-full", WITHOUT_CLOCKS), named.unscheduled(WITHOUT_CLOCKS));
+    assertEquals(List.of(), named.of(List.of("all")).unscheduled(WITHOUT_CLOCKS));
   }
 
   @Test

@@ -1,0 +1,103 @@
+package minos.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
+
+/**
+ * The faults that the user selected, and what has to be true after they are healed. It is stored
+ * with a run and opens without the store. Which faults a name stands for depends on the cluster:
+ * see {@link FaultPlan}.
+ *
+ * @param names as {@code --faults} takes them; empty for no faults
+ * @param script exact faults with times and targets; empty for random faults of {@code names}
+ * @param timing of random faults
+ * @param recovery the time in which the store has to serve clients again once all faults are
+ *     healed; empty if that was not promised
+ * @param checksNodes whether failures of nodes that clients may not notice make the run invalid
+ */
+public record FaultSelection(
+    List<String> names,
+    Optional<FaultScript> script,
+    FaultTiming timing,
+    Optional<Duration> recovery,
+    boolean checksNodes) {
+
+  /** Creates a selection without a promise that the store recovers. */
+  public FaultSelection(List<String> names, Optional<FaultScript> script, FaultTiming timing) {
+    this(names, script, timing, Optional.empty(), false);
+  }
+
+  /**
+   * The selected faults of a cluster.
+   *
+   * @throws IllegalArgumentException if one is unknown, unavailable or without effect there
+   */
+  public List<NamedFaults> resolve(FaultSupport support) {
+    return NamedFaults.of(names, support);
+  }
+
+  /** Why the schedule cannot work with these faults; throws as {@link #resolve} does. */
+  public Optional<String> conflict(FaultSupport support) {
+    return timing.pattern().conflict(resolve(support), support.nodes());
+  }
+
+  /** The selected faults for which the script or the schedule has a place. */
+  List<NamedFaults> scheduled(FaultSupport support) {
+    return script
+        .map(FaultScript::kinds)
+        .orElseGet(() -> timing.pattern().used(resolve(support), support.nodes()));
+  }
+
+  /** The others, as far as the user named them; {@code all} and {@code available} name none. */
+  List<NamedFaults> unscheduled(FaultSupport support) {
+    if (script.isPresent()) {
+      return List.of();
+    }
+    List<String> used = scheduled(support).stream().map(NamedFaults::name).toList();
+    return resolve(support).stream()
+        .filter(kind -> names.contains(kind.name()) && !used.contains(kind.name()))
+        .toList();
+  }
+
+  /**
+   * Refuses to go on if these faults cannot be injected. Without a fault that the user selected by
+   * its name, a run would not be what the user asked for.
+   */
+  public void require(FaultSupport support) throws ClusterFailed {
+    try {
+      Optional<String> conflict = conflict(support);
+      if (conflict.isPresent()) {
+        throw new ClusterFailed(conflict.get());
+      }
+    } catch (IllegalArgumentException e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** As {@code --faults} takes them. */
+  public String label() {
+    return names.isEmpty() ? "none" : String.join(",", names);
+  }
+
+  /** A copy that injects exactly the faults of a script; no faults without one. */
+  public FaultSelection scripted(Optional<FaultScript> other) {
+    return new FaultSelection(
+        other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery, checksNodes);
+  }
+
+  /** A copy with other faults and the same timing. */
+  public FaultSelection of(List<String> others) {
+    return new FaultSelection(others, script, timing, recovery, checksNodes);
+  }
+
+  /** A copy that also checks the nodes, if that is wanted. */
+  public FaultSelection checkingNodes(boolean wanted) {
+    return new FaultSelection(names, script, timing, recovery, checksNodes || wanted);
+  }
+}
