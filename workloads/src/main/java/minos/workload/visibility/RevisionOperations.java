@@ -3,29 +3,36 @@ package minos.workload.visibility;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
+import minos.run.Workload;
 
 /**
  * Uses a store with revisions and watches, such as etcd, in all ways: transactions with puts,
- * deletes and conditions, reads of ranges at present and earlier revisions, compactions, and three
+ * deletes and conditions, reads of ranges at present and earlier revisions, compactions, and four
  * watches at each server. Watch 0 lives long, watch 1 often begins anew in the past, and watch 2 in
- * the future.
+ * the future. Watch 3 resumes together with many others, as those of a client that reconnects.
+ *
+ * @param compacts whether the run has compactions. They end the watches that lag, so only without
+ *     them does one live through the transfer of a snapshot
  */
-record RevisionOperations(int keys) implements Generators.Draw {
+record RevisionOperations(int keys, boolean compacts) implements Generators.Draw {
   private static final Map<String, Object> OBJECT = Map.of("object", "revisions");
   private static final List<Long> PAST = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
   private static final List<Long> FUTURE = List.of(-10L, -300L, -3_000L);
 
-  /**
-   * Only every other stretch of so many operations has compactions. They end the watches that lag,
-   * so none would else live through the transfer of a snapshot.
-   */
-  private static final int STRETCH = 1_000;
+  private static final long OTHER_WATCHES = 500;
 
   static final List<Invocation> FINAL_READS =
       List.of(invocation("range", Map.of()), invocation("watch-all", Map.of()));
+
+  static Generator of(Workload.Options options) {
+    Seed seed = new Seed(options.seed());
+    return Generators.draw(
+        seed, new RevisionOperations(options.keys(), seed.child("compacts").flip()));
+  }
 
   @Override
   public Invocation at(long number, Seed seed) {
@@ -33,7 +40,7 @@ record RevisionOperations(int keys) implements Generators.Draw {
     if (kind < 40) {
       return invocation("txn", transaction(number, seed));
     }
-    if (kind < 45 && number / STRETCH % 2 == 0) {
+    if (kind < 45 && compacts) {
       return invocation("compact", Map.of("back", seed.pick(PAST.subList(0, 4))));
     }
     return kind < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
@@ -81,10 +88,13 @@ record RevisionOperations(int keys) implements Generators.Draw {
   }
 
   private static Map<String, Object> watch(Seed seed) {
-    int id = seed.child("id").below(3);
+    int id = seed.child("id").below(4);
     Map<String, Object> watch = new TreeMap<>(Map.of("id", (long) id));
-    if (seed.child("anew").below(id == 1 ? 6 : 60) == 0) {
-      watch.put("back", id == 0 ? 0L : seed.pick(id == 1 ? PAST : FUTURE));
+    if (id > 0 && seed.child("anew").below(id == 1 ? 6 : 30) == 0) {
+      watch.put("back", seed.pick(id == 2 ? FUTURE : PAST));
+      if (id == 3) {
+        watch.put("others", OTHER_WATCHES);
+      }
     }
     return watch;
   }

@@ -108,7 +108,7 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
           "revisions",
           "transactions, ranges, compactions and watches all show one history of revisions",
-          options -> drawn(new RevisionOperations(options.keys())).apply(options),
+          RevisionOperations::of,
           options -> Generators.each(RevisionOperations.FINAL_READS),
           aggregate("watch"));
 

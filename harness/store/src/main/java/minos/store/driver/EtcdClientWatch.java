@@ -59,7 +59,7 @@ final class EtcdClientWatch implements AutoCloseable {
   private EtcdWatch open(DriverSettings.Server server, long after) throws IOException {
     current.ifPresent(EtcdWatch::close);
     current = Optional.empty();
-    EtcdWatch watch = new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, after, false);
+    EtcdWatch watch = new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, after, false, 0);
     current = Optional.of(watch);
     node = server.node();
     if (closed) {

@@ -118,10 +118,12 @@ final class EtcdRevisions implements AutoCloseable {
       if (watch == null || watch.hasEnded() || argument.has("back")) {
         long after =
             watch == null || argument.has("back")
-                ? revision(argument) - 1
+                ? start(argument) - 1
                 : Math.max(watch.position(), compacted.get() - 1);
         Optional.ofNullable(watch).ifPresent(EtcdWatch::close);
-        watch = new EtcdWatch(gateway, server, requests.prefix(), after, true);
+        watch =
+            new EtcdWatch(
+                gateway, server, requests.prefix(), after, true, argument.path("others").asInt());
         slot.watch = watch;
       }
       long after = watch.position();
@@ -136,11 +138,18 @@ final class EtcdRevisions implements AutoCloseable {
     }
   }
 
+  /** A client that reconnects knows of no compaction; the store must then cancel its watches. */
+  private long start(JsonNode watch) {
+    return watch.has("others")
+        ? Math.max(1, latest.get() - watch.path("back").asLong())
+        : revision(watch);
+  }
+
   private Object watchAll(DriverSettings.Server server) throws IOException, InterruptedException {
     long after = compacted.get();
     long wanted = lastChange.get();
     List<List<?>> changes = new ArrayList<>();
-    try (EtcdWatch watch = new EtcdWatch(gateway, server, requests.prefix(), after, false)) {
+    try (EtcdWatch watch = new EtcdWatch(gateway, server, requests.prefix(), after, false, 0)) {
       while (watch.position() < wanted) {
         if (!changes.addAll(watch.take(gateway.timeout()))) {
           throw new IOException(

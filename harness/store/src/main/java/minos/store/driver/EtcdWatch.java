@@ -31,18 +31,22 @@ final class EtcdWatch implements AutoCloseable {
   /**
    * @param after the revision of the last change that is not wanted
    * @param progress whether to ask for notices of progress: one at once, and the regular ones
+   * @param others how many watches of an unused key begin on the same stream
    */
   EtcdWatch(
       EtcdGateway gateway,
       DriverSettings.Server server,
       String prefix,
       long after,
-      boolean progress)
+      boolean progress,
+      int others)
       throws IOException {
     ObjectNode create =
         EtcdOperationTranslator.range(prefix)
             .put("start_revision", after + 1)
             .put("progress_notify", progress);
+    ObjectNode other =
+        EtcdOperationTranslator.range(prefix + "unused").put("start_revision", after + 1);
     this.prefix = prefix;
     this.start = after;
     this.position = after;
@@ -51,6 +55,7 @@ final class EtcdWatch implements AutoCloseable {
             server,
             "/v3/watch",
             JsonTrees.object().set("create_request", create)
+                + JsonTrees.object().set("create_request", other).toString().repeat(others)
                 + (progress ? "{\"progress_request\": {}}" : ""));
     this.reader = Thread.startVirtualThread(this::read);
   }
@@ -93,6 +98,10 @@ final class EtcdWatch implements AutoCloseable {
         new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode result = JsonTrees.parse(line).path("result");
+        // The first watch of a stream has the id 0, and a notice for all of them has -1.
+        if (result.path("watch_id").asLong() > 0) {
+          continue;
+        }
         if (result.isMissingNode() || result.path("canceled").asBoolean()) {
           return;
         }

@@ -13,6 +13,8 @@ final class Violations {
     ONCE_IN_ORDER,
     NOT_BEFORE_START,
     NONE_MISSED,
+    /** Stores keep deletions in another way than values, and lose them for other reasons. */
+    NO_DELETION_MISSED,
     PROGRESS_AFTER_CHANGES,
     PROGRESS_FORWARD,
     RESULTS

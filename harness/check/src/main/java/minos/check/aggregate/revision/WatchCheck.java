@@ -147,12 +147,10 @@ public final class WatchCheck {
       return;
     }
     // A watch that has missed a change would make right results look wrong.
-    LogReplay replay =
-        new LogReplay(
-            part,
-            log,
-            violations,
-            violations.has(Violations.Rule.NONE_MISSED) ? List.of() : watches);
+    boolean isAnyMissed =
+        violations.has(Violations.Rule.NONE_MISSED)
+            || violations.has(Violations.Rule.NO_DELETION_MISSED);
+    LogReplay replay = new LogReplay(part, log, violations, isAnyMissed ? List.of() : watches);
     for (int operation : results) {
       Call call = call(operation);
       EtcdCalls.found(call).forEach(found -> checkLatest(operation, found));

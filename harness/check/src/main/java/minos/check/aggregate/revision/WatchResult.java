@@ -99,7 +99,9 @@ record WatchResult(
                   .findFirst())
           .ifPresent(missed ->
               violations.add(
-                  Violations.Rule.NONE_MISSED,
+                  missed.value() == null
+                      ? Violations.Rule.NO_DELETION_MISSED
+                      : Violations.Rule.NONE_MISSED,
                   Reason.of("%s right after revision %d, but %s: it has missed that change.")
                       .formatted(change.describe(part), position, missed.describe(part)),
                   operation,
