@@ -23,6 +23,8 @@ public final class CallKinds {
   /** Names that still differ beyond that, such as random ones, are all one pattern. */
   private static final int PATTERNS_MAX = 100;
 
+  private static final int FILES_MAX = 1_000;
+
   /** How many calls are chosen in a second, if all kinds keep coming. */
   private static final double CHOICES_PER_SECOND = 4;
 
@@ -33,6 +35,7 @@ public final class CallKinds {
   private final Map<String, Integer> earlierHits;
   private final Map<String, Long> counts = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
+  private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<String> hit = new HashSet<>();
 
   /**
@@ -59,7 +62,15 @@ public final class CallKinds {
     return kind;
   }
 
+  /** Most calls are on the same few files, and the server waits meanwhile. */
   private String pattern(Path file) {
+    if (patternByFile.size() > FILES_MAX) {
+      patternByFile.clear();
+    }
+    return patternByFile.computeIfAbsent(file, this::newPattern);
+  }
+
+  private String newPattern(Path file) {
     String pattern =
         file.toString().isEmpty() ? "." : NUMBER.matcher(file.toString()).replaceAll("*");
     if (patterns.size() < PATTERNS_MAX) {

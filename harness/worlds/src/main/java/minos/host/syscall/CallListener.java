@@ -38,6 +38,8 @@ final class CallListener implements AutoCloseable {
   private static final long RECEIVE = 0xC0502100L;
   private static final long SEND = 0xC0182101L;
   private static final long IS_VALID = 0x40082102L;
+  private static final long ADD_DESCRIPTOR = 0x40182103L;
+  private static final int WITH_NUMBER = 1;
   private static final long SET_FLAGS = 0x40082104L;
   private static final int CONTINUE = 1;
   private static final int EINTR = 4;
@@ -97,12 +99,27 @@ final class CallListener implements AutoCloseable {
     }
 
     void proceed() {
-      answer(id, 0, CONTINUE);
+      answer(id, 0, 0, CONTINUE);
     }
 
     /** Ends the call without the kernel, with 0 or the number of an error. */
     void endWith(int error) {
-      answer(id, -error, 0);
+      answer(id, 0, -error, 0);
+    }
+
+    /**
+     * Ends an open with a copy of a descriptor of Minos, and closes that one.
+     *
+     * @param number of the copy; it gets the lowest free one if the caller's limit is below that
+     */
+    void endWithCopyOf(int own, int number, int flags) {
+      int copy = copy(id, WITH_NUMBER, own, number, flags);
+      if (copy < 0) {
+        copy = copy(id, 0, own, 0, flags);
+      }
+      int error = copy < 0 ? Native.getLastError() : 0;
+      int ignored = Libc.close(own);
+      answer(id, copy, -error, 0);
     }
   }
 
@@ -198,17 +215,26 @@ final class CallListener implements AutoCloseable {
     descriptor = next;
   }
 
-  private synchronized void answer(long id, int error, int flags) {
+  private synchronized void answer(long id, int result, int error, int flags) {
     response.setLong(0, id);
-    response.setLong(8, 0);
+    response.setLong(8, result);
     response.setInt(16, error);
     response.setInt(20, flags);
-    // Any other error means that the thread was killed.
-    while (descriptor >= 0
-        && Libc.ioctl(descriptor, SEND, response) != 0
-        && Native.getLastError() == EINTR) {
-      Thread.onSpinWait();
-    }
+    int ignored = send(SEND); // An error means that the thread was killed.
+  }
+
+  private synchronized int copy(long id, int how, int own, int number, int flags) {
+    response.setLong(0, id);
+    response.write(8, new int[] {how, own, number, flags}, 0, 4);
+    return send(ADD_DESCRIPTOR);
+  }
+
+  private int send(long request) {
+    int result;
+    do {
+      result = descriptor < 0 ? -1 : Libc.ioctl(descriptor, request, response);
+    } while (descriptor >= 0 && result < 0 && Native.getLastError() == EINTR);
+    return result;
   }
 
   /** Waits briefly for the last processes of a killed program, which may still be writing. */

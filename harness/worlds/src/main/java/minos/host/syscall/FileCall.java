@@ -29,6 +29,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   /** O_DSYNC, which is a part of O_SYNC. */
   static final int SYNCHRONOUS = 0x1000;
 
+  private static final int WRITE_ONLY = 1;
   private static final int AT_FDCWD = -100;
   private static final int PATH_MAX = 4096;
   private static final int RWF_DSYNC_OR_SYNC = 6;
@@ -77,8 +78,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     boolean hasFolder = call.which.target == SystemCall.Target.PATH_AT;
     int position = hasFolder ? 2 * ordinal + 1 : ordinal;
     String text = new String(call.memory(position, PATH_MAX), StandardCharsets.UTF_8);
-    int base = hasFolder ? (int) call.argument(position - 1) : AT_FDCWD;
-    Path from = call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base);
+    Path from = base(call, position);
     Path name = Path.of(text.substring(0, Math.max(0, text.indexOf(0))));
     if (isInContainer) {
       return (name.isAbsolute() ? name : Files.readSymbolicLink(from).resolve(name)).normalize();
@@ -88,12 +88,29 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     return parent == null ? named : parent.toRealPath().resolve(named.getFileName());
   }
 
+  /** The folder in which a relative name begins. */
+  private static Path base(CallListener.Call call, int position) {
+    int base =
+        call.which.target == SystemCall.Target.PATH_AT
+            ? (int) call.argument(position - 1)
+            : AT_FDCWD;
+    return call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base);
+  }
+
+  /** The first name for a call of Minos, byte for byte: it need not be UTF-8. */
+  static byte[] exactName(CallListener.Call call) throws IOException {
+    int position = call.which.target == SystemCall.Target.PATH_AT ? 1 : 0;
+    String name = new String(call.memory(position, PATH_MAX), StandardCharsets.ISO_8859_1) + '\0';
+    return (name.startsWith("/") ? name : base(call, position) + "/" + name)
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
   private static long amount(CallListener.Call call) throws IOException {
     return switch (call.which) {
       case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
       case OPENAT, WRITE, PWRITE -> call.argument(2);
       case OPENAT2 -> number(call.memory(2, 8), 0);
-      case CREAT -> CREATE | TRUNCATE;
+      case CREAT -> WRITE_ONLY | CREATE | TRUNCATE;
       // Only its first buffer, which is enough for the evidence that the server writes.
       case WRITEV, PWRITEV, PWRITEV2 -> call.argument(2) == 0 ? 0 : number(call.memory(1, 16), 8);
       case FALLOCATE,

@@ -27,5 +27,7 @@ final class Libc {
 
   static native long syscall(long number, long first, long second, long third);
 
+  static native int open(byte[] name, int flags, int mode);
+
   static native int close(int descriptor);
 }

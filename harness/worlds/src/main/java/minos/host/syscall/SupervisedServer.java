@@ -82,7 +82,7 @@ public final class SupervisedServer implements Saboteur {
     Optional<UnsyncedData.Loss> latest = node.state().isGone() ? loss : Optional.empty();
     return new DiskUse(
         "{data}",
-        supervisor.written(),
+        Math.max(written(), latest.map(UnsyncedData.Loss::bytes).orElse(0L)),
         latest.stream().mapToLong(UnsyncedData.Loss::bytes).findFirst(),
         0,
         latest.stream()
@@ -90,6 +90,14 @@ public final class SupervisedServer implements Saboteur {
             .map(name -> name.getFileName().toString())
             .toList(),
         supervisor.blindness());
+  }
+
+  private long written() throws FaultNotInjected {
+    try {
+      return supervisor.written();
+    } catch (IOException e) {
+      throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
+    }
   }
 
   @Override

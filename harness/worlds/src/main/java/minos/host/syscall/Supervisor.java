@@ -60,6 +60,9 @@ public final class Supervisor implements AutoCloseable {
   /** Whether the files may have changed or been synced in a way that it has not seen. */
   private boolean isInDoubt;
 
+  /** Whether the next start gets the slower filter, which needs no {@link HighDescriptors}. */
+  private boolean seesAllWrites = !HighDescriptors.ARE_POSSIBLE;
+
   private long written;
   private long slowed;
   private long failed;
@@ -127,11 +130,14 @@ public final class Supervisor implements AutoCloseable {
       return program;
     }
     settleDoubt();
+    // It may write through copies of its descriptors, which have low numbers.
+    seesAllWrites |= listener.isPresent() && written == 0;
     Path socket = own.resolve("socket");
     listenAt(socket);
     byte[] filter =
         SystemCall.filter(
-            call -> call == SystemCall.CONNECT ? watch.redirects().isPresent() : watch.files());
+            call -> call == SystemCall.CONNECT ? watch.redirects().isPresent() : watch.files(),
+            seesAllWrites);
     return new LocalProgram(
             List.of(LocalProgram.find("perl").orElseThrow().toString()),
             program.folder(),
@@ -144,7 +150,7 @@ public final class Supervisor implements AutoCloseable {
    * The arguments with which a Perl in a container runs a command under the supervisor at a socket.
    */
   public static List<String> perlArguments(Path socket, List<String> command) {
-    byte[] filter = SystemCall.filter(call -> call != SystemCall.CONNECT);
+    byte[] filter = SystemCall.filter(call -> call != SystemCall.CONNECT, true);
     return CallListener.launching(socket, filter, command.getFirst(), command);
   }
 
@@ -241,11 +247,27 @@ public final class Supervisor implements AutoCloseable {
     try {
       if (unsynced.isPresent()) {
         unsynced.get().record(onFile);
+        if (opensForServer(call, onFile)) {
+          return;
+        }
       }
     } catch (IOException | RuntimeException e) {
       missed(call, e);
     }
     call.proceed();
+  }
+
+  private boolean opensForServer(CallListener.Call call, FileCall onFile) throws IOException {
+    if (seesAllWrites || !onFile.has(FileCall.WRITE_MODES)) {
+      return false;
+    }
+    seesAllWrites = !HighDescriptors.canOpenFor(call);
+    return !seesAllWrites && HighDescriptors.open(call, onFile);
+  }
+
+  /** From the next start on, no write passes unseen: on a full disk, each must fail. */
+  public synchronized void watchAllWrites() {
+    seesAllWrites = true;
   }
 
   /** Takes all data for durable as it is now. */
@@ -299,8 +321,9 @@ public final class Supervisor implements AutoCloseable {
     return new Saboteur.Report("real", "", rule.syncMillis(), rule.isFull(), slowed, failed);
   }
 
-  synchronized long written() {
-    return written;
+  /** If it has seen no write, as with mapped files, the size of what was opened for writing. */
+  synchronized long written() throws IOException {
+    return written > 0 ? written : unsynced.orElseThrow().writableBytes();
   }
 
   SystemCalls.Kinds kinds() {

@@ -93,10 +93,15 @@ enum SystemCall {
     return Objects.requireNonNull(BY_NUMBER.get(number));
   }
 
-  /** A program in classic BPF that hands these calls to the supervisor, and allows all others. */
-  static byte[] filter(Predicate<SystemCall> watched) {
+  /**
+   * A program in classic BPF that hands these calls to the supervisor, and allows all others.
+   *
+   * @param allWrites whether also to watch descriptors that are no {@link HighDescriptors}
+   */
+  static byte[] filter(Predicate<SystemCall> watched, boolean allWrites) {
     int load = 0x20;
     int ifEqual = 0x15;
+    int ifAtLeast = 0x35;
     int ifAnyBit = 0x45;
     int give = 0x06;
     int allow = 0x7fff0000;
@@ -116,6 +121,13 @@ enum SystemCall {
         code.add(new int[] {ifEqual, 0, 4, call.number});
         code.add(new int[] {load, 0, 0, 16 + 8 * (call == OPEN ? 1 : 2)});
         code.add(new int[] {ifAnyBit, 1, 0, FileCall.WRITE_MODES | FileCall.CREATE});
+        code.add(new int[] {give, 0, 0, allow});
+      } else if (!allWrites && (call == WRITE || call == WRITEV)) {
+        // A shell moves its files to the standard descriptors, 0 to 2.
+        code.add(new int[] {ifEqual, 0, 5, call.number});
+        code.add(new int[] {load, 0, 0, 16});
+        code.add(new int[] {ifAtLeast, 2, 0, HighDescriptors.FIRST});
+        code.add(new int[] {ifAtLeast, 0, 1, 3});
         code.add(new int[] {give, 0, 0, allow});
       } else {
         code.add(new int[] {ifEqual, 0, 1, call.number});

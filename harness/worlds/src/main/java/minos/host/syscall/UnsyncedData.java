@@ -168,6 +168,14 @@ final class UnsyncedData {
     }
   }
 
+  long writableBytes() throws IOException {
+    noteBirths();
+    return files().values().stream()
+        .filter(file -> syncedSizes.containsKey(file.fileKey()))
+        .mapToLong(BasicFileAttributes::size)
+        .sum();
+  }
+
   private boolean mayLose(Path path, BasicFileAttributes file) {
     return syncedSizes.getOrDefault(file.fileKey(), ALWAYS_SYNCED) != ALWAYS_SYNCED
         && !isSpared.test(path);

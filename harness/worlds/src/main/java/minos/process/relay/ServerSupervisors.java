@@ -74,6 +74,9 @@ public final class ServerSupervisors implements AutoCloseable {
           server.node(),
           new Supervisor(server.data(), folder.resolve(server.node() + ".calls"), watch));
     }
+    if (setup.needs().contains(Capability.DISK_TROUBLE)) {
+      byNode.values().forEach(Supervisor::watchAllWrites);
+    }
   }
 
   /** The port of the relay that leads to a port of another server. */

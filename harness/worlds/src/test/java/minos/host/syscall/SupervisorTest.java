@@ -88,6 +88,53 @@ class SupervisorTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          open(F, '>a'), open(G, '>b'), print fileno F, ' ', fileno G ; 768 769
+          open(F, '>../outside'), print 0 + (fileno(F) < 768)         ; 1
+          close(STDIN), open(F, '>a'), print fileno F                 ; 0
+          umask(077), open(F, '>a'), printf '%o', (stat F)[2] & 0777  ; 600
+          umask(0), open(F, '>a'), printf '%o', (stat F)[2] & 0777    ; 666
+          open(F, '>a'), sysopen(G, 'a', 0301), print 0 + $!          ; 17
+          open(F, '>' . chr 255), print -e chr 255, unlink chr 255    ; 11
+          open(F, '>a'), exec 'ls /proc/self/fd | grep -c 768'        ; 0
+          """)
+  void opens_data_files_as_the_kernel_would_but_with_high_numbers(String perl, String output)
+      throws IOException {
+    assumeTrue(HighDescriptors.ARE_POSSIBLE);
+    try (Supervisor supervisor = supervisor()) {
+      LocalProgram program = supervisor.around(LocalProgram.of("perl", "-e", perl).in(data));
+
+      assertEquals(output, program.run(LIMIT).output().strip());
+    }
+  }
+
+  @Test
+  void opens_a_file_for_a_program_that_may_have_only_few() throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      assertEquals(
+          new CommandResult(0, "1"),
+          script(supervisor, "ulimit -n 64; printf 1 >a; cat a").run(LIMIT));
+    }
+  }
+
+  @Test
+  void sees_writes_through_a_copied_descriptor_after_a_restart() throws IOException {
+    assumeTrue(HighDescriptors.ARE_POSSIBLE);
+    String overwrite = "perl -e 'open F, \">a\"; open G, \">&F\"; syswrite G, 123; truncate G, 1'";
+    try (Supervisor supervisor = supervisor()) {
+      assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
+      assertEquals(1, supervisor.written());
+
+      assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
+      assertEquals(3, supervisor.written());
+    }
+  }
+
   @Test
   void passes_on_the_exit_code_and_the_environment() throws IOException {
     try (Supervisor supervisor = supervisor()) {

@@ -1,0 +1,109 @@
+package minos.host.syscall;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Opens the data files of a server in its place, and gives it descriptors with high numbers. A
+ * filter sees only the number of a descriptor; so it can let the many writes to sockets pass, each
+ * of which would otherwise wait for the supervisor.
+ */
+final class HighDescriptors {
+  /** The last one is the highest that {@code select} and the usual limit of open files allow. */
+  static final int FIRST = 768;
+
+  private static final int LAST = 1023;
+
+  /**
+   * Before Linux 5.19 a signal repeats the call, which then finds the file that it was to create.
+   */
+  static final boolean ARE_POSSIBLE =
+      System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
+
+  private static final int CLOSE_ON_EXEC = 0x80000;
+  private static final Path SELF = Path.of("/proc/self");
+
+  private HighDescriptors() {}
+
+  /** Whether an open by Minos has the same effect as one by the caller. */
+  static boolean canOpenFor(CallListener.Call call) throws IOException {
+    List<String> theirs = status(call.proc(""));
+    List<String> ours = status(SELF);
+    return call.which != SystemCall.OPENAT2
+        && credentials(theirs).equals(credentials(ours))
+        && (umask(ours) & ~umask(theirs)) == 0
+        && Files.isSameFile(call.proc("ns/mnt"), SELF.resolve("ns/mnt"))
+        && Files.isSameFile(call.proc("root"), SELF.resolve("root"));
+  }
+
+  /**
+   * Ends a call that opens a file for writing.
+   *
+   * @return false if it is left to the kernel, which then also gives the right error
+   */
+  static boolean open(CallListener.Call call, FileCall opening) throws IOException {
+    OptionalInt number = freeNumber(call);
+    // The open of a pipe would block.
+    if (number.isEmpty()
+        || !(opening.creates() || Files.isRegularFile(opening.file(), LinkOption.NOFOLLOW_LINKS))) {
+      return false;
+    }
+    int flags = (int) opening.amount();
+    int position = call.which == SystemCall.CREAT ? 1 : call.which == SystemCall.OPEN ? 2 : 3;
+    int mode = (int) call.argument(position) & ~umask(status(call.proc("")));
+    int own = Libc.open(FileCall.exactName(call), flags | CLOSE_ON_EXEC, mode);
+    if (own < 0) {
+      return false;
+    }
+    call.endWithCopyOf(own, number.getAsInt(), flags & CLOSE_ON_EXEC);
+    return true;
+  }
+
+  /**
+   * Empty if the caller relies on the lowest free number, as after {@code close(1)}, or has so many
+   * descriptors that another of its threads could get the same number meanwhile.
+   */
+  private static OptionalInt freeNumber(CallListener.Call call) {
+    boolean isSafe =
+        IntStream.of(0, 1, 2).allMatch(it -> isOpen(call, it))
+            && IntStream.of(FIRST - 256, FIRST - 128, FIRST - 1).noneMatch(it -> isOpen(call, it));
+    return isSafe
+        ? IntStream.rangeClosed(FIRST, LAST).filter(it -> !isOpen(call, it)).findFirst()
+        : OptionalInt.empty();
+  }
+
+  private static boolean isOpen(CallListener.Call call, int number) {
+    return Files.exists(call.proc("fd/" + number), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private static List<String> status(Path process) throws IOException {
+    return Files.readAllLines(process.resolve("status"), StandardCharsets.ISO_8859_1);
+  }
+
+  private static List<String> credentials(List<String> status) {
+    return List.of(
+        field(status, "Uid:"),
+        field(status, "Gid:"),
+        field(status, "Groups:"),
+        field(status, "CapEff:"));
+  }
+
+  private static int umask(List<String> status) {
+    return Integer.parseInt(field(status, "Umask:"), 8);
+  }
+
+  private static String field(List<String> status, String name) {
+    return status.stream()
+        .filter(line -> line.startsWith(name))
+        .findFirst()
+        .orElseThrow()
+        .substring(name.length())
+        .strip();
+  }
+}
