@@ -89,6 +89,14 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
   }
 
   private Stream<NotTested> maintenance() {
+    if (!result.asked().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
+      return Stream.of(
+          entry(
+              Importance.HIGH,
+              "snapshots",
+              "Minos looks for them only with ballast or dense faults",
+              "use --fault-schedule dense"));
+    }
     long changes = depth().ballast().changes() + result.operations().coverage().total().changes();
     String none = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
     // A damaged snapshot proves that there was one.
