@@ -7,6 +7,7 @@ budget: 6h
 must-run: 1%   # larger than any night
 defaults: { nodes: 3, time: 60s }
 
+# Each matrix gets a share of the time by its number of cases.
 matrix:
   - faults: available
     fault-schedule: dense
@@ -16,19 +17,20 @@ matrix:
   - faults: available
     fault-schedule: dense
     nodes: 1
-    seed: 6001..6200
+    seed: 6001..6600
   - workload: revisions
     faults: available
     fault-schedule: dense
     nodes: [3, 1]
-    seed: 7001..7200
+    seed: 7001..7400
   # So much load during an outage that the node needs a snapshot.
   - workload: [revisions, key-value]
     faults: [partition-one, kill-one]
-    fault-interval: 30s
+    fault-interval: 45s
+    time: 58s   # the outage ends at 45 s
     rate: 2000
     concurrency: 60
-    seed: 8001..8100
+    seed: 8001..8200
   - faults:
       - partition
       - partition-reject
@@ -45,20 +47,20 @@ matrix:
       - disk-full
       - disk-flip-log,disk-truncate-log
       - disk-flip-snapshot,disk-truncate-snapshot
-    seed: 1..100
+    seed: 1..50
   - workload: [register, cas-register, key-value, set, counter, queue, lock, list-append]
     nodes: [3, 5]
     faults: ["kill,pause", "partition,kill,pause"]
-    seed: 1001..1100
+    seed: 1001..1030
   - workload: [register, key-value, set]
     set: reads-after-write=4
     faults: [none, "partition,kill,pause"]
-    seed: 3001..3100
+    seed: 3001..3050
   - workload: [register, list-append, queue]
     set: surge=10
     faults: ["kill,pause", "partition,kill"]
-    seed: 4001..4100
+    seed: 4001..4050
   - faults: ["kill,pause", "partition,kill"]
     fault-schedule: [rotation, bursts]
     rate: 400
-    seed: 2001..2100
+    seed: 2001..2050
