@@ -1,0 +1,7 @@
+name: SQLite
+variables: {journal: [wal, delete], sync: [extra, "off"]}
+command: python3 sqlite.py {address} {client} {data}/db {var.journal} {var.sync}
+ports: [client]
+read: {http: "GET http://{address}:{client}/{key}"}
+write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
+delete: {http: "DELETE http://{address}:{client}/{key}"}
