@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultTrigger;
@@ -38,6 +39,14 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
       List<DenseStep> left, long actedNanos, OptionalLong since, Optional<FaultTrigger> trigger) {
     Position reachedAt(long nanos) {
       return new Position(left, actedNanos, OptionalLong.of(nanos), trigger);
+    }
+
+    Position replacing(DenseStep first) {
+      return new Position(
+          Stream.concat(Stream.of(first), left.stream().skip(1)).toList(),
+          actedNanos,
+          OptionalLong.empty(),
+          Optional.empty());
     }
 
     Position next(long acted, Optional<FaultTrigger> come) {
@@ -123,6 +132,9 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
     if (!hasCome && nanos < limit) {
       return new Next.Await(await.event(), limit, this);
     }
+    if (hasCome && isSlowRecovery(await, nanos - since)) {
+      return at(position.replacing(new DenseStep.Sleep(nanos - since))).next(nanos);
+    }
     Optional<FaultTrigger> trigger =
         Optional.of(new FaultTrigger(await.event(), nanos - from)).filter(any -> hasCome);
     ElectionTime measured =
@@ -131,6 +143,16 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
             : election;
     return new DenseSchedule(rounds, measured, position.next(position.actedNanos(), trigger), view)
         .next(nanos);
+  }
+
+  /**
+   * A single server that is slow to recover may then serve for as long. It would else be down
+   * nearly all the time, and have only a few writes to lose.
+   */
+  private boolean isSlowRecovery(DenseStep.Await await, long waitedNanos) {
+    return await.purpose() == DenseStep.Purpose.RECOVERY
+        && rounds.roles().nodeCount() == 1
+        && waitedNanos > ALONE_NANOS;
   }
 
   private long patienceNanos(DenseStep.Purpose purpose) {

@@ -116,6 +116,14 @@ class DenseScheduleTest {
     assertTrue(injections(actions(FAULTS, 3, 5_000 * MILLISECOND, 1)).size() <= 20);
   }
 
+  @Test
+  void lets_a_single_server_serve_for_as_long_as_it_took_to_recover() {
+    // Each write comes after a second, so a minute has room for 30 recoveries and not for 60.
+    int crashes = injections(actions("crash-at-call", 1, 10_000 * MILLISECOND, 1)).size();
+
+    assertTrue(crashes >= 20 && crashes <= 30, crashes + " crashes");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5})
   void overlaps_faults_but_only_those_that_can_be_active_together_and_heals_each_once(int nodes) {
