@@ -1,6 +1,7 @@
 package minos.cluster;
 
 import java.util.Optional;
+import java.util.Set;
 
 /** Injects faults at the system calls of a node. */
 public interface SystemCalls {
@@ -9,9 +10,20 @@ public interface SystemCalls {
    */
   record Hit(CallPoint point, String file) {}
 
-  /** Numbers of kinds of calls, on the whole cluster. */
-  record Kinds(int seen, int hit) {
-    public static final Kinds NONE = new Kinds(0, 0);
+  /** Data that a real disk could lose, but that a power loss of plain processes leaves. */
+  enum Spared {
+    SYNCHRONOUS_FILE,
+    MOVE_BETWEEN_FOLDERS,
+    FAILED_SYNC
+  }
+
+  /**
+   * Numbers of kinds of calls, on the whole cluster.
+   *
+   * @param spared what these calls have had of it
+   */
+  record Kinds(int seen, int hit, Set<Spared> spared) {
+    public static final Kinds NONE = new Kinds(0, 0, Set.of());
   }
 
   /**

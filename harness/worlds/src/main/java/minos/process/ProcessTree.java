@@ -86,9 +86,11 @@ public final class ProcessTree {
     awaitEnd("SIGKILL", KILL_LIMIT);
   }
 
-  /** Kills all processes without waiting. */
+  /** Kills all processes without waiting; parents first, so that none sees its child end. */
   public void destroy() {
-    tree().forEach(ProcessHandle::destroyForcibly);
+    List<ProcessHandle> descendants = process.descendants().toList();
+    process.toHandle().destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Stops all processes (SIGTERM) and waits for their end. */

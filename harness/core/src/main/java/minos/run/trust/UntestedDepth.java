@@ -31,12 +31,30 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
       "lower the store's threshold; Minos looks in its output and its 'files'";
 
   Stream<NotTested> entries() {
-    return Stream.of(maintenance(), ballast(), replicas(), sizes(), outages(), checks())
+    return Stream.of(spared(), maintenance(), ballast(), replicas(), sizes(), outages(), checks())
         .flatMap(entries -> entries);
   }
 
   private Depth depth() {
     return result.operations().coverage().depth();
+  }
+
+  private Stream<NotTested> spared() {
+    return depth().calls().spared().stream()
+        .sorted()
+        .map(data ->
+            switch (data) {
+              case SYNCHRONOUS_FILE -> "plain writes to a file that also has O_SYNC or O_DSYNC";
+              case MOVE_BETWEEN_FOLDERS -> "an unsynced rename between folders";
+              case FAILED_SYNC -> "the data of a failed fsync";
+            })
+        .map(what ->
+            new NotTested(
+                Kind.FAULTS,
+                Importance.HIGH,
+                "the loss of " + what,
+                "Minos takes that for durable",
+                "review that code"));
   }
 
   private Stream<NotTested> ballast() {

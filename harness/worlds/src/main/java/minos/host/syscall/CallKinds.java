@@ -36,6 +36,7 @@ public final class CallKinds {
   private final Map<String, Long> counts = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
+  private final Set<SystemCalls.Spared> spared = new HashSet<>();
   private final Set<String> hit = new HashSet<>();
 
   /**
@@ -100,12 +101,16 @@ public final class CallKinds {
     return kind + fault.isAfter() + fault.then();
   }
 
+  synchronized void spare(SystemCalls.Spared data) {
+    spared.add(data);
+  }
+
   synchronized void hit(CallPoint point) {
     hit.add(point.kind());
     earlierHits.merge(variant(point.kind(), point), 1, Integer::sum);
   }
 
   synchronized SystemCalls.Kinds count() {
-    return new SystemCalls.Kinds(counts.size(), hit.size());
+    return new SystemCalls.Kinds(counts.size(), hit.size(), Set.copyOf(spared));
   }
 }

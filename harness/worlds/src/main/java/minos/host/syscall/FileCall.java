@@ -3,13 +3,17 @@ package minos.host.syscall;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import minos.cluster.SystemCalls.Spared;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
@@ -35,6 +39,12 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   private static final int RWF_DSYNC_OR_SYNC = 6;
   private static final int MS_SYNC = 4;
   private static final Path ROOT = Path.of("/");
+  private static final Pattern OWN_PROCESS =
+      Pattern.compile("^/(proc/(thread-)?self/|dev/(?=fd/))");
+
+  /** As in {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
+  private static final Pattern SHARED_MAPPING =
+      Pattern.compile("(?m)^(\\w+)-(\\w+) ...s [^/\\n]*(/.*)");
 
   /**
    * Empty if the call touches nothing in the folder.
@@ -45,11 +55,17 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
       throws IOException {
     SystemCall which = call.which;
     Path root = isInContainer ? call.proc("root") : ROOT;
+    if (which == SystemCall.MSYNC && (call.argument(2) & MS_SYNC) == 0) {
+      return Optional.empty(); // it only begins to write
+    }
     if (which.target == SystemCall.Target.NONE) {
-      boolean onlyBegins = which == SystemCall.MSYNC && (call.argument(2) & MS_SYNC) == 0;
-      return onlyBegins
-          ? Optional.empty()
-          : Optional.of(new FileCall(which.effect, ROOT, ROOT, 0, root));
+      Optional<Path> mapped =
+          which == SystemCall.MSYNC && !isInContainer ? mapped(call) : Optional.empty();
+      return mapped.isEmpty()
+          ? Optional.of(new FileCall(which.effect, ROOT, ROOT, 0, root))
+          : mapped
+              .filter(file -> file.startsWith(folder))
+              .map(file -> new FileCall(Effect.FSYNC, file, file, 0, root));
     }
     try {
       boolean isOpen = which.target == SystemCall.Target.DESCRIPTOR;
@@ -69,6 +85,30 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     }
   }
 
+  /** The file that an msync is for; empty if that is not certain, so that it counts for all. */
+  private static Optional<Path> mapped(CallListener.Call call) throws IOException {
+    long from = call.argument(0);
+    String maps = new String(Files.readAllBytes(call.proc("maps")), StandardCharsets.UTF_8);
+    return SHARED_MAPPING
+        .matcher(maps)
+        .results()
+        .filter(it ->
+            Long.parseLong(it.group(1), 16) <= from
+                && from + call.argument(1) <= Long.parseLong(it.group(2), 16))
+        .map(it -> Path.of(it.group(3)))
+        .findFirst()
+        .filter(Files::isRegularFile);
+  }
+
+  /** A name in the arguments, in which {@code /proc/self} still means the caller. */
+  private static String name(CallListener.Call call, int position, Charset charset)
+      throws IOException {
+    String text = new String(call.memory(position, PATH_MAX), charset);
+    return OWN_PROCESS
+        .matcher(text.substring(0, Math.max(0, text.indexOf(0))))
+        .replaceFirst(call.proc("") + "/");
+  }
+
   /**
    * The first or the second name in the arguments, without links in its folders. Those of a
    * container stay, since they would lead to files of this machine.
@@ -77,13 +117,15 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
       throws IOException {
     boolean hasFolder = call.which.target == SystemCall.Target.PATH_AT;
     int position = hasFolder ? 2 * ordinal + 1 : ordinal;
-    String text = new String(call.memory(position, PATH_MAX), StandardCharsets.UTF_8);
     Path from = base(call, position);
-    Path name = Path.of(text.substring(0, Math.max(0, text.indexOf(0))));
+    Path name = Path.of(name(call, position, StandardCharsets.UTF_8));
     if (isInContainer) {
       return (name.isAbsolute() ? name : Files.readSymbolicLink(from).resolve(name)).normalize();
     }
     Path named = from.resolve(name);
+    if (call.which.effect == Effect.OPEN && Files.isSymbolicLink(named)) {
+      return named.toRealPath();
+    }
     Path parent = named.getParent();
     return parent == null ? named : parent.toRealPath().resolve(named.getFileName());
   }
@@ -100,7 +142,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   /** The first name for a call of Minos, byte for byte: it need not be UTF-8. */
   static byte[] exactName(CallListener.Call call) throws IOException {
     int position = call.which.target == SystemCall.Target.PATH_AT ? 1 : 0;
-    String name = new String(call.memory(position, PATH_MAX), StandardCharsets.ISO_8859_1) + '\0';
+    String name = name(call, position, StandardCharsets.ISO_8859_1) + '\0';
     return (name.startsWith("/") ? name : base(call, position) + "/" + name)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
@@ -135,6 +177,13 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
 
   private static long number(byte[] bytes, int at) {
     return ByteBuffer.wrap(Arrays.copyOf(bytes, at + 8)).order(ByteOrder.nativeOrder()).getLong(at);
+  }
+
+  Optional<Spared> spared() {
+    if (effect == Effect.RENAME && !Objects.equals(file.getParent(), other.getParent())) {
+      return Optional.of(Spared.MOVE_BETWEEN_FOLDERS);
+    }
+    return has(SYNCHRONOUS) ? Optional.of(Spared.SYNCHRONOUS_FILE) : Optional.empty();
   }
 
   boolean isSync() {

@@ -227,6 +227,7 @@ public final class Supervisor implements AutoCloseable {
     } else if (rule.failsSync() && onFile.isSync()) {
       failed++;
       rule = DiskRule.HEALTHY;
+      watch.kinds().spare(SystemCalls.Spared.FAILED_SYNC);
       call.endWith(EIO);
     } else if (rule.syncMillis() > 0 && onFile.isSync()) {
       slowed++;
@@ -247,6 +248,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       if (unsynced.isPresent()) {
         unsynced.get().record(onFile);
+        onFile.spared().ifPresent(watch.kinds()::spare);
         if (opensForServer(call, onFile)) {
           return;
         }

@@ -76,6 +76,8 @@ class SupervisorTest {
           printf 1 >a; sync a .; printf 2 >a | {a=}
           ln -s "$PWD" ../link; cd /; printf 1 >"$OLDPWD/../link/a"; cd "$OLDPWD"; sync . | {a=}
           printf 1 >../x; dd if=../x of=a oflag=dsync; sync . | {a=1}
+          printf 1 >../x; exec 7>a; dd if=../x of=/proc/self/fd/7 oflag=dsync; sync . | {a=1}
+          printf 1 >../x; exec 7>a; dd if=../x of=/dev/fd/7 oflag=dsync; sync . | {a=1}
           """)
   void knows_what_unchanged_programs_have_synced(String script, String survives)
       throws IOException {
@@ -132,6 +134,35 @@ class SupervisorTest {
 
       assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
       assertEquals(3, supervisor.written());
+    }
+  }
+
+  @Test
+  void takes_an_msync_for_the_mapped_file_only() throws IOException {
+    assumeTrue(SystemCall.IS_X86);
+    String msync = "open F, \"+<a\"; syscall 26, syscall(9, 0, 1, 3, 1, fileno F, 0), 1, 4";
+    try (Supervisor supervisor = supervisor()) {
+      assertTrue(
+          script(supervisor, "printf 1 >a; printf 2 >b; sync .; perl -e '" + msync + "'")
+              .run(LIMIT)
+              .succeeded());
+      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
+
+      assertEquals("{a=1, b=}", files().toString());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "printf 1 >a; mv a b, []",
+    "mkdir d; printf 1 >d/a; mv d/a a, [MOVE_BETWEEN_FOLDERS]",
+    "dd if=/dev/null of=a oflag=dsync, [SYNCHRONOUS_FILE]"
+  })
+  void tells_what_no_power_loss_takes(String script, String spared) throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      assertTrue(script(supervisor, script).run(LIMIT).succeeded());
+
+      assertEquals(spared, supervisor.kinds().spared().toString());
     }
   }
 
