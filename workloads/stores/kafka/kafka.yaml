@@ -19,6 +19,7 @@ roles:
         controller.listener.names=CONTROLLER
         controller.quorum.voters={members}
         broker.session.timeout.ms=4000
+        metadata.log.max.record.bytes.between.snapshots=4096
     ports: [quorum]
     member: "{number}@{ip}:{quorum.link}"
   broker:
@@ -36,11 +37,14 @@ roles:
         broker.heartbeat.interval.ms=500
         replica.lag.time.max.ms=5000
         log.cleaner.dedupe.buffer.size=2097152
+        log.roll.ms=5000
+        transaction.state.log.num.partitions=3
+        transaction.abort.timed.out.transaction.cleanup.interval.ms=1000
     ports: [client]
 clients: broker
 setup:
   - {command: "java -cp 'lib:lib/*' KafkaLogs {client.all} create", within: 60s}
 takeover: 20s
 client: java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "lib:lib/*" KafkaLogs {client.all} {var.acks}
-operations: [send, poll]
+operations: [send, send-commit, send-abort, poll]
 logs-must-not: ['java\.lang\.(AssertionError|OutOfMemoryError)']

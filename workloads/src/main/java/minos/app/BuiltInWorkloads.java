@@ -37,6 +37,7 @@ public final class BuiltInWorkloads implements WorkloadSource {
         TransactionWorkloads.LIST_APPEND,
         TransactionWorkloads.RW_REGISTER,
         MaelstromWorkloads.KAFKA,
+        MaelstromWorkloads.KAFKA_TXN,
         new MixedWorkload(),
         VisibilityWorkloads.BANK,
         VisibilityWorkloads.LONG_FORK,

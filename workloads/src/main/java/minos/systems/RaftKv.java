@@ -40,7 +40,7 @@ public final class RaftKv implements SystemUnderTest {
 
   /** Workloads that only run with {@code --system maelstrom}. */
   private static final Set<String> OF_OTHER_STORES =
-      Set.of("bank", "long-fork", "monotonic", "adya-g2", "watch", "revisions");
+      Set.of("bank", "long-fork", "monotonic", "adya-g2", "watch", "revisions", "kafka-txn");
 
   private static final Set<String> MAELSTROM = Set.copyOf(new Maelstrom().workloads());
 

@@ -50,12 +50,7 @@ public record TransactionGenerator(
     return of(options, write, options.settings().count(STEPS, STEPS_MAX));
   }
 
-  /** Creates a generator of transactions with one step each. */
-  public static TransactionGenerator ofSingleSteps(Workload.Options options, String write) {
-    return of(options, write, 1);
-  }
-
-  private static TransactionGenerator of(Workload.Options options, String write, int stepsMax) {
+  public static TransactionGenerator of(Workload.Options options, String write, int stepsMax) {
     return new TransactionGenerator(
         write,
         new Seed(options.seed()),

@@ -141,7 +141,7 @@ class RunKeysPropertyTest {
   private static List<Long> keysIn(Op op, Style style) {
     List<String> places = style.placeholders(StoreOperations.name(op));
     boolean hasKeysInValue =
-        List.of("txn", "send", "poll", "transfer").contains(op.f())
+        List.of("txn", "send", "send-commit", "send-abort", "poll", "transfer").contains(op.f())
             || StoreOperations.object(op).equals("monotonic");
     String key = places.contains("key") && op.key() != null ? op.key().toString() : "";
     String value =

@@ -26,8 +26,17 @@ public record OperationEffect(boolean reads, boolean changes) {
     return switch (f) {
       case "read", "get", "read-all", "poll", "poll-all", "assign", "range", "watch", "watch-all" ->
           READ;
-      case "compact" -> new OperationEffect(false, false);
-      case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
+      case "compact", "send-abort" -> new OperationEffect(false, false);
+      case "write",
+          "put",
+          "add",
+          "append",
+          "enqueue",
+          "delete",
+          "broadcast",
+          "send",
+          "send-commit" ->
+          CHANGE;
       case "txn" -> value instanceof Map ? BOTH : ofTransaction(steps(value));
       default -> BOTH;
     };

@@ -11,27 +11,46 @@ import minos.workload.TransactionGenerator;
  * Turns the steps of transactions into operations: appends into sends, and reads into polls. From
  * time to time a client chooses other logs instead.
  *
- * @param steps transactions of one step
+ * @param steps transactions, whose first step decides between a send and a poll
+ * @param commits whether all appends of a transaction are sent, and then committed or aborted
  */
-record LogOperationGenerator(Seed seed, TransactionGenerator steps) implements Generator {
+record LogOperationGenerator(Seed seed, TransactionGenerator steps, boolean commits)
+    implements Generator {
   private static final String APPEND = "append";
   private static final int POLLS_PER_ASSIGN = 8;
+  private static final int ABORTS_ONE_IN = 5;
+  private static final int STEPS_MAX = 6;
 
-  static Generator of(Workload.Options options) {
+  static Generator of(Workload.Options options, boolean commits) {
     return new LogOperationGenerator(
-        new Seed(options.seed()), TransactionGenerator.ofSingleSteps(options, APPEND));
+        new Seed(options.seed()),
+        TransactionGenerator.of(options, APPEND, commits ? STEPS_MAX : 1),
+        commits);
   }
 
   @Override
   public Next next(Context context) {
     if (!(steps.next(context)
             instanceof Next.Invoke(Invocation transaction, TransactionGenerator rest)
-        && transaction.value() instanceof List<?> only
-        && only.getFirst() instanceof List<?> step)) {
+        && transaction.value() instanceof List<?> all
+        && all.getFirst() instanceof List<?> step)) {
       throw new IllegalStateException(
           "the transaction generator ended, or made a transaction without steps");
     }
-    return new Next.Invoke(operation(step), new LogOperationGenerator(seed.next(), rest));
+    return new Next.Invoke(
+        commits && step.getFirst().equals(APPEND) ? transaction(all) : operation(step),
+        new LogOperationGenerator(seed.next(), rest, commits));
+  }
+
+  private Invocation transaction(List<?> all) {
+    List<?> sends =
+        all.stream()
+            .map(step -> (List<?>) step)
+            .filter(step -> step.getFirst().equals(APPEND))
+            .map(step -> List.of(step.get(1), step.get(2)))
+            .toList();
+    boolean aborts = seed.child("abort").below(ABORTS_ONE_IN) == 0;
+    return new Invocation(aborts ? "send-abort" : "send-commit", null, sends);
   }
 
   private Invocation operation(List<?> step) {

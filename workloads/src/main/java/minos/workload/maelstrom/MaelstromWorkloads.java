@@ -82,16 +82,24 @@ public final class MaelstromWorkloads {
 
   /** In the end, clients read all logs from their beginning. */
   public static final Workload KAFKA =
-      new DeclaredWorkload(
-              "kafka",
-              "append-only logs that clients read from an offset (Maelstrom)",
-              LogOperationGenerator::of,
-              onceByEachClient(new Invocation("poll-all", null, null)),
-              aggregate("kafka"))
-          .withSettings(Map.of(TransactionGenerator.WRITES, TransactionGenerator.WRITES_MEANING))
-          .withPause(PAUSE);
+      logs("kafka", "append-only logs that clients read from an offset (Maelstrom)", false);
+
+  /** Maelstrom has no messages for it, so only described stores run it. */
+  public static final Workload KAFKA_TXN =
+      logs("kafka-txn", "append-only logs, with transactions that commit or abort", true);
 
   private MaelstromWorkloads() {}
+
+  private static Workload logs(String name, String summary, boolean commits) {
+    return new DeclaredWorkload(
+            name,
+            summary,
+            options -> LogOperationGenerator.of(options, commits),
+            onceByEachClient(new Invocation("poll-all", null, null)),
+            aggregate("kafka"))
+        .withSettings(Map.of(TransactionGenerator.WRITES, TransactionGenerator.WRITES_MEANING))
+        .withPause(PAUSE);
+  }
 
   /**
    * A workload that changes data at single nodes; after a pause, all nodes must have all changes.

@@ -8,6 +8,7 @@ import java.util.List;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -142,6 +143,32 @@ class EventualChecksTest {
                 + " process 0's send (ops 0-1) was acknowledged before process 0's poll-all"
                 + " (ops 4-5)."),
         verdict.reasons());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          send-commit | ok [0,0] | {"1":[[0,7]],"2":[[0,8]]} | VALID   |
+          send-commit | info     | {"1":[[0,7]],"2":[[0,8]]} | VALID   |
+          send-commit | info     | {}                        | VALID   |
+          send-abort  | ok       | {}                        | VALID   |
+          send-commit | ok [0,0] | {"1":[[0,7]]}             | INVALID | Nobody ever received
+          send-commit | info     | {"1":[[0,7]]}             | INVALID | but never 8 of log 2
+          send-commit | fail     | {"1":[[0,7]],"2":[[0,8]]} | INVALID | had failed
+          send-abort  | ok       | {"1":[[0,7]]}             | INVALID | never committed
+          send-abort  | info     | {"1":[[0,7]],"2":[[0,8]]} | INVALID | never committed
+          """)
+  void want_all_messages_of_a_transaction_or_none(
+      String f, String end, String polled, Validity expected, @Nullable String reason) {
+    String all = polled.replace("{", "{\"3\":[[0,9]],").replace(",}", "}");
+    String sends = "2 send [3,9]; 2 ok 0; 0 %s [[1,7],[2,8]]; 0 %s".formatted(f, end);
+
+    Verdict verdict = check("kafka", sends + ("; 1 poll-all; 1 ok " + all).repeat(2));
+
+    assertEquals(expected, verdict.validity(), verdict::toString);
+    assertTrue(reason == null || verdict.reasons().getFirst().contains(reason), verdict::toString);
   }
 
   @Test

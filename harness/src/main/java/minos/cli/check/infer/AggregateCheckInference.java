@@ -107,7 +107,8 @@ public final class AggregateCheckInference {
     }
     boolean isKafka =
         KafkaCheck.OPERATIONS.containsAll(operations)
-            && Stream.of("send", "assign", "subscribe").anyMatch(operations::contains);
+            && Stream.of("send", "send-commit", "assign", "subscribe")
+                .anyMatch(operations::contains);
     return isKafka || (has("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
   }
 

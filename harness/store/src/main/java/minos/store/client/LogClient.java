@@ -2,6 +2,7 @@ package minos.store.client;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,22 +38,33 @@ final class LogClient extends PositionedClient {
   public void invoke(Op op, Consumer<Completion> done) {
     List<?> arguments = op.value() instanceof List<?> list ? list : List.of();
     switch (op.f()) {
-      case "send" -> {
-        String log = String.valueOf(arguments.getFirst());
-        ends.putIfAbsent(log, 0L);
-        store.invoke(
-            op,
-            sent -> {
-              if (sent.type() == Op.Type.OK && sent.value() instanceof Long offset) {
-                ends.merge(log, offset + 1, Math::max);
-              }
-              done.accept(sent);
-            });
-      }
+      case "send" -> send(op, List.of(arguments), done);
+      case "send-commit", "send-abort" -> send(op, arguments, done);
       case "poll" -> readOnce(new Poll(op, positions), done);
       case "poll-all" -> readToEnd(new Poll(op, offsets(ends.keySet(), Map.of())), done);
       default -> assign(op, offsets(arguments, positions), done);
     }
+  }
+
+  /**
+   * @param sends pairs of log and message
+   */
+  private void send(Op op, List<?> sends, Consumer<Completion> done) {
+    List<String> logs =
+        sends.stream().map(it -> String.valueOf(((List<?>) it).getFirst())).toList();
+    logs.forEach(log -> ends.putIfAbsent(log, 0L));
+    store.invoke(
+        op,
+        sent -> {
+          List<?> offsets =
+              sent.value() instanceof List<?> list ? list : Collections.singletonList(sent.value());
+          for (int i = 0; i < Math.min(logs.size(), offsets.size()); i++) {
+            if (sent.type() == Op.Type.OK && offsets.get(i) instanceof Long offset) {
+              ends.merge(logs.get(i), offset + 1, Math::max);
+            }
+          }
+          done.accept(sent);
+        });
   }
 
   /** Asks the store, too, since a success would otherwise show a store as available that is not. */

@@ -46,7 +46,8 @@ public abstract class PositionedClient implements Client {
     WatchClient.Shared changes = new WatchClient.Shared(new HashSet<>(), new AtomicLong());
     return client ->
         switch (workload) {
-          case ReaderPositions.LOGS -> new LogClient(client, time, logEnds);
+          case ReaderPositions.LOGS, ReaderPositions.LOG_TRANSACTIONS ->
+              new LogClient(client, time, logEnds);
           case ReaderPositions.WATCHES -> new WatchClient(client, time, changes);
           default -> client;
         };

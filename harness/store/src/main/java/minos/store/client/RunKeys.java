@@ -31,7 +31,8 @@ public final class RunKeys {
   /** Keys from 0 to below this one are raised; all others take the places after them in turn. */
   private static final long RAISED_KEYS = KEYS_PER_RUN / 2;
 
-  private static final Set<String> GET_NO_KEY = Set.of("txn", "send", "poll");
+  private static final Set<String> GET_NO_KEY =
+      Set.of("txn", "send", "send-commit", "send-abort", "poll");
   private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
 
   private final StoreDescription store;

@@ -16,7 +16,8 @@ public final class KeysInValues {
   public static boolean areIn(Op op) {
     String object = StoreOperations.object(op);
     return switch (op.f()) {
-      case "txn", "send", "poll" -> StoreOperations.OBJECTS.contains(object);
+      case "txn", "send", "send-commit", "send-abort", "poll" ->
+          StoreOperations.OBJECTS.contains(object);
       case "transfer" -> object.equals("bank");
       case "inc", "read" -> object.equals("monotonic");
       default -> false;
@@ -41,6 +42,8 @@ public final class KeysInValues {
       return switch (op.f()) {
         case "txn" -> elements.stream().map(step -> replaceAt(step, 1, replacement)).toList();
         case "send" -> replaceAt(elements, 0, replacement);
+        case "send-commit", "send-abort" ->
+            elements.stream().map(send -> replaceAt(send, 0, replacement)).toList();
         default -> elements.stream().map(key -> replaceOne(key, replacement)).toList();
       };
     }

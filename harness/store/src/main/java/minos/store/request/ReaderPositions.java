@@ -9,13 +9,15 @@ import minos.history.Op;
  */
 public final class ReaderPositions {
   public static final String LOGS = "kafka";
+  public static final String LOG_TRANSACTIONS = "kafka-txn";
   public static final String WATCHES = "watch";
 
   private ReaderPositions() {}
 
   /** An example of what the store gets for an operation of a workload. */
   public static Op sent(Op op, String workload) {
-    if (workload.equals(LOGS) && !op.f().equals("send")) {
+    if ((workload.equals(LOGS) || workload.equals(LOG_TRANSACTIONS))
+        && !op.f().startsWith("send")) {
       return poll(op, Map.of("0", 0L));
     }
     return workload.equals(WATCHES) && op.f().startsWith("watch") ? watch(op, 0) : op;

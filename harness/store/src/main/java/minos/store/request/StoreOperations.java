@@ -35,7 +35,17 @@ public final class StoreOperations {
           "watched");
 
   private static final Set<String> WITHOUT_RESULT =
-      Set.of("write", "cas", "delete", "add", "append", "enqueue", "release", "transfer", "insert");
+      Set.of(
+          "write",
+          "cas",
+          "delete",
+          "add",
+          "append",
+          "enqueue",
+          "release",
+          "transfer",
+          "insert",
+          "send-abort");
   private static final Set<String> WITH_NUMBER = Set.of("read", "dequeue", "acquire", "send");
 
   private StoreOperations() {}
@@ -73,7 +83,7 @@ public final class StoreOperations {
   public static String object(Op op) {
     String usual =
         switch (op.f()) {
-          case "send", "poll" -> "log";
+          case "send", "send-commit", "send-abort", "poll" -> "log";
           case "generate" -> "id";
           default -> "register";
         };
@@ -83,6 +93,7 @@ public final class StoreOperations {
   /** Whether it may take effect once the request is sent. */
   public static boolean changes(String name) {
     return name.equals("txn")
+        || name.equals("send-abort")
         || (!name.equals(Client.STATE) && OperationEffect.of(name, null).changes());
   }
 
@@ -103,7 +114,13 @@ public final class StoreOperations {
       return Result.NONE;
     }
     return switch (name + " " + object) {
-      case "read set", "read list", "read rows", "txn list", "txn register", "watch watched" ->
+      case "read set",
+          "read list",
+          "read rows",
+          "txn list",
+          "txn register",
+          "watch watched",
+          "send-commit log" ->
           Result.LIST;
       case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" -> Result.JSON;
       default -> WITH_NUMBER.contains(name) ? Result.NUMBER : Result.OPTIONAL;

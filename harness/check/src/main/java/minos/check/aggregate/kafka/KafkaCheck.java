@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Checks append-only logs, as in Kafka. {@code send} appends a message to a log and returns its
  * offset. {@code poll} returns the next messages of the logs that the client has chosen with {@code
  * assign} or {@code subscribe}, and {@code poll-all} all logs from their beginning; a {@code txn}
- * sends and polls. Offsets may have gaps, and reads may lag behind, but no client may miss a
- * message or receive one again.
+ * sends and polls. {@code send-commit} sends several messages, all or none, and {@code send-abort}
+ * none that may be polled. Offsets may have gaps, and reads may lag behind, but no client may miss
+ * a message or receive one again.
  */
 public final class KafkaCheck {
   /** The field of an assign after which the client reads its logs from their beginning. */
@@ -33,6 +34,8 @@ public final class KafkaCheck {
   public static final List<String> OPERATIONS =
       List.of(
           KafkaSteps.SEND,
+          KafkaSteps.COMMIT,
+          KafkaSteps.ABORT,
           KafkaSteps.POLL,
           KafkaSteps.POLL_ALL,
           KafkaSteps.TXN,
@@ -156,6 +159,12 @@ public final class KafkaCheck {
     } else if (part.isFailed(send.get())) {
       findings.wrong(
           Reason.of("%s, although %s had failed.")
+              .formatted(returned(message), part.describe(send.get())),
+          poll,
+          send.get());
+    } else if (part.f(send.get()).equals(KafkaSteps.ABORT)) {
+      findings.wrong(
+          Reason.of("%s, which %s never committed.")
               .formatted(returned(message), part.describe(send.get())),
           poll,
           send.get());

@@ -3,6 +3,7 @@ package minos.check.aggregate.kafka;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
@@ -37,6 +38,7 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
     }
     if (last.isPresent() && isPollAll(last.getAsInt())) {
       checkKept(logs, last.getAsInt());
+      checkWhole(last.getAsInt());
     } else if (last.isEmpty() && !isOfJepsen) {
       findings.unsure("Not checked for lost messages: no final read of all logs completed.");
     } else if (last.isEmpty() && open > 0) {
@@ -83,13 +85,48 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
       List<Message> lost =
           log.messages().stream()
               .filter(one -> log.isPolled(one) && isKnownBefore(one, finalRead))
-              .filter(one -> !kept.contains(List.of(one.log(), one.text())))
+              .filter(one -> !kept.contains(one.id()))
               .toList();
       if (!lost.isEmpty()) {
         reportLoss(
             "The final polls lack %s, which clients had received".formatted(list(lost)),
             lost.getFirst(),
             finalRead);
+      }
+    }
+  }
+
+  /**
+   * Checks that a transaction of unknown outcome has all of its messages in the end, if one was
+   * polled. One that commits during the final polls may be seen in part.
+   */
+  private void checkWhole(int finalRead) {
+    Set<List<String>> kept = finallyPolled(finalRead);
+    Set<List<String>> seen = new HashSet<>();
+    part.operations()
+        .filter(one -> part.f(one).equals(KafkaSteps.POLL) || isPollAll(one))
+        .mapToObj(steps::of)
+        .flatMap(List::stream)
+        .filter(one -> isKnownBefore(one, finalRead))
+        .forEach(one -> seen.add(one.id()));
+    for (int commit :
+        part.operations()
+            .filter(one -> part.isUnknown(one) && part.f(one).equals(KafkaSteps.COMMIT))
+            .toArray()) {
+      List<Message> sent = steps.of(commit);
+      Optional<Message> polled = sent.stream().filter(one -> seen.contains(one.id())).findFirst();
+      Optional<Message> lost = sent.stream().filter(one -> !kept.contains(one.id())).findFirst();
+      if (polled.isPresent() && lost.isPresent() && !seen.contains(lost.get().id())) {
+        findings.wrong(
+            Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")
+                .formatted(
+                    part.describe(commit),
+                    polled.get().text(),
+                    polled.get().log(),
+                    lost.get().text(),
+                    lost.get().log()),
+            finalRead,
+            commit);
       }
     }
   }
@@ -108,7 +145,7 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
     Set<List<String>> polled = new HashSet<>();
     for (int poll : part.okByEnd(KafkaSteps.POLL_ALL)) {
       if (part.completed(poll) > endOfLoad) {
-        steps.of(poll).forEach(message -> polled.add(List.of(message.log(), message.text())));
+        steps.of(poll).forEach(message -> polled.add(message.id()));
       }
     }
     return polled;

@@ -10,12 +10,14 @@ import minos.history.IndependentTuples;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the sends and polls of an operation. In Minos' own histories an operation is one of them;
- * in Jepsen's and Maelstrom's its value lists them, as {@code [:send log [offset message]]} and
- * {@code [:poll {log [[offset message] ...]}]}.
+ * Parses the sends and polls of an operation. In Minos' own histories an operation is one of them,
+ * or a transaction of sends; in Jepsen's and Maelstrom's its value lists them, as {@code [:send log
+ * [offset message]]} and {@code [:poll {log [[offset message] ...]}]}.
  */
 record KafkaSteps(ObjectHistory part) {
   static final String SEND = "send";
+  static final String COMMIT = "send-commit";
+  static final String ABORT = "send-abort";
   static final String POLL = "poll";
   static final String POLL_ALL = "poll-all";
   static final String TXN = "txn";
@@ -28,6 +30,10 @@ record KafkaSteps(ObjectHistory part) {
   record Message(int operation, boolean isSent, String log, OptionalLong offset, String text) {
     long at() {
       return offset.orElseThrow();
+    }
+
+    List<String> id() {
+      return List.of(log, text);
     }
   }
 
@@ -51,15 +57,29 @@ record KafkaSteps(ObjectHistory part) {
     List<Message> messages = new ArrayList<>();
     String f = part.f(operation);
     if (f.equals(SEND)) {
-      if (!(part.argument(operation) instanceof List<?> sent) || sent.size() != 2) {
-        throw part.wrong(operation, "send takes a log and a message");
-      }
       OptionalLong offset = isOk ? offset(operation, part.result(operation)) : OptionalLong.empty();
-      messages.add(sent(operation, sent.getFirst(), offset, sent.getLast()));
+      messages.add(sent(operation, part.argument(operation), offset));
+    } else if (f.equals(COMMIT) || f.equals(ABORT)) {
+      addTransaction(operation, isOk && f.equals(COMMIT), messages);
     } else if (isOk && (f.equals(POLL) || f.equals(POLL_ALL))) {
       addPolled(operation, part.result(operation), messages);
     }
     return messages;
+  }
+
+  private void addTransaction(int operation, boolean hasOffsets, List<Message> messages) {
+    if (!(part.argument(operation) instanceof List<?> sends)) {
+      throw part.wrong(operation, part.f(operation) + " takes a list of [log, message]");
+    }
+    List<?> offsets =
+        hasOffsets && part.result(operation) instanceof List<?> list ? list : List.of();
+    if (hasOffsets && offsets.size() != sends.size()) {
+      throw part.wrong(operation, COMMIT + " returns an offset for each message");
+    }
+    for (int i = 0; i < sends.size(); i++) {
+      OptionalLong offset = hasOffsets ? offset(operation, offsets.get(i)) : OptionalLong.empty();
+      messages.add(sent(operation, sends.get(i), offset));
+    }
   }
 
   /** The messages with offsets that an operation of Jepsen got before it failed or timed out. */
@@ -107,6 +127,13 @@ record KafkaSteps(ObjectHistory part) {
     } else if (ofCompletion && parts.size() == 2 && parts.getLast() != null) {
       addPolled(operation, parts.getLast(), messages);
     }
+  }
+
+  private Message sent(int operation, @Nullable Object send, OptionalLong offset) {
+    if (!(send instanceof List<?> pair) || pair.size() != 2) {
+      throw part.wrong(operation, "send takes a log and a message");
+    }
+    return sent(operation, pair.getFirst(), offset, pair.getLast());
   }
 
   private static Message sent(
