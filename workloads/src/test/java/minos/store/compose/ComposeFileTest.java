@@ -238,7 +238,7 @@ class ComposeFileTest {
         file,
         YamlParser.readWithAliases(file.toString(), Files.readString(file), ""),
         Map.of(),
-        "it is missing");
+        new IOException("it is missing"));
   }
 
   @Test

@@ -4,7 +4,7 @@ package minos.history.format;
  * Thrown if a recorded history has an error; the message is one line: {@code file:line:column:
  * what}.
  */
-public final class MalformedHistoryException extends Exception {
+public sealed class MalformedHistoryException extends Exception {
   /**
    * @param line from 1
    * @param column from 1
@@ -12,5 +12,12 @@ public final class MalformedHistoryException extends Exception {
   public MalformedHistoryException(String file, long line, long column, String what) {
     // No stack trace: it would say nothing about the file, and a file may have a million errors.
     super(file + ":" + line + ":" + column + ": " + what, null, false, false);
+  }
+
+  /** The input may be well-formed, but something in it is too long or too deeply nested. */
+  public static final class LimitExceeded extends MalformedHistoryException {
+    public LimitExceeded(String file, long line, long column, String what) {
+      super(file, line, column, what);
+    }
   }
 }

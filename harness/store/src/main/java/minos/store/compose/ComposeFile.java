@@ -60,7 +60,7 @@ public record ComposeFile(
           InstalledCompose.resolve(
               Stream.concat(Stream.of(path), override(path).stream()).toList(), chosen);
     } catch (IOException e) {
-      return unresolved(path, written, chosen, String.valueOf(e.getMessage()));
+      return unresolved(path, written, chosen, e);
     }
     YamlNode resolved =
         new ComposeVariables(path.toString(), Map.of())
@@ -69,8 +69,10 @@ public record ComposeFile(
   }
 
   /** Reads a file without Compose. */
-  static ComposeFile unresolved(Path path, YamlNode written, Map<String, String> chosen, String why)
+  static ComposeFile unresolved(
+      Path path, YamlNode written, Map<String, String> chosen, IOException failure)
       throws IOException {
+    String why = String.valueOf(failure.getMessage());
     Map<String, String> variables = variables(path, chosen);
     YamlFields root = fields(path, written);
     variables.putIfAbsent("COMPOSE_PROJECT_NAME", project(path, root));
@@ -91,7 +93,7 @@ public record ComposeFile(
     root.node("include").ifPresent(any -> needCompose.add("include"));
     String text = Files.readString(path);
     Stream.of("!reset", "!override").filter(text::contains).forEach(needCompose::add);
-    if (needCompose.isEmpty() && why.startsWith(InstalledCompose.REFUSAL)) {
+    if (needCompose.isEmpty() && failure instanceof InstalledCompose.FileRefused) {
       needCompose.add("whatever Compose would make of it");
     }
     List<String> notes = needCompose.stream().map(what -> what + " (" + why + ")").toList();

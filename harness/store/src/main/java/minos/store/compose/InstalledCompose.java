@@ -13,11 +13,17 @@ import minos.local.LocalProgram;
 
 /** Docker Compose on this machine, which resolves a file without an engine. */
 public final class InstalledCompose {
-  static final String REFUSAL = "Docker Compose refuses the file: ";
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private InstalledCompose() {}
+
+  /** Compose has read the file, and does not accept it. */
+  static final class FileRefused extends IOException {
+    FileRefused(String why) {
+      super("Docker Compose refuses the file: " + why);
+    }
+  }
 
   /** Delays the search until a compose file is read. Version 1 cannot print JSON. */
   private static final class Found {
@@ -55,14 +61,8 @@ public final class InstalledCompose {
     // Its warnings come first.
     int begin = ("\n" + result.output()).indexOf("\n{");
     if (!result.succeeded() || begin < 0) {
-      throw new IOException(
-          REFUSAL
-              + result
-                  .output()
-                  .strip()
-                  .lines()
-                  .reduce((first, last) -> last)
-                  .orElse(result.failure()));
+      throw new FileRefused(
+          result.output().strip().lines().reduce((first, last) -> last).orElse(result.failure()));
     }
     return result.output().substring(begin);
   }

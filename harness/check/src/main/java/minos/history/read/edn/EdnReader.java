@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import minos.history.format.MalformedHistoryException;
-import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
@@ -139,7 +138,7 @@ public final class EdnReader {
 
   private void deeper() throws MalformedHistoryException {
     if (++depth > DEPTH_MAX) {
-      throw in.malformed(InputLimits.exceeded("more than " + DEPTH_MAX + " nested brackets"));
+      throw in.limitExceeded("more than " + DEPTH_MAX + " nested brackets");
     }
   }
 

@@ -16,7 +16,6 @@ import minos.history.read.edn.EdnValueConverter;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.event.MissingEventKind;
-import minos.history.read.text.InputLimits;
 import minos.history.read.text.LineReader;
 import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
@@ -330,10 +329,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       throws IOException, MalformedHistoryException {
     try {
       return edn.form();
+    } catch (MalformedHistoryException.LimitExceeded e) {
+      throw e;
     } catch (MalformedHistoryException e) {
-      if (InputLimits.isExceeded(e)) {
-        throw e;
-      }
       throw malformed(column, "expected a number, a string, a keyword or a list of them");
     }
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.util.Optional;
-import minos.history.format.MalformedHistoryException;
 
 /**
  * The limits of what a history may contain, far above what people record. Without them, a file of
@@ -16,9 +15,6 @@ public final class InputLimits {
 
   private static final int JSON_DEPTH_MAX = 1_000;
 
-  /** The end of each message about a limit. */
-  private static final String MARK = ", the limit";
-
   /** The same limits for JSON. */
   public static final StreamReadConstraints OF_JSON =
       StreamReadConstraints.builder()
@@ -29,8 +25,8 @@ public final class InputLimits {
   private InputLimits() {}
 
   /** Names a limit and what exceeds it: {@code a line of more than 50 MB, the limit}. */
-  public static String exceeded(String what) {
-    return what + MARK;
+  static String exceeded(String what) {
+    return what + ", the limit";
   }
 
   /** Names the limit that JSON exceeds; empty if the error is another one. */
@@ -46,9 +42,5 @@ public final class InputLimits {
                 : message.startsWith("String")
                     ? "a text of more than 50 MB"
                     : "a number or name that is too long"));
-  }
-
-  public static boolean isExceeded(MalformedHistoryException malformed) {
-    return String.valueOf(malformed.getMessage()).endsWith(MARK);
   }
 }

@@ -74,7 +74,7 @@ public final class LineReader {
   private static void requireShort(int bytes, String name, long lines)
       throws MalformedHistoryException {
     if (bytes > InputLimits.BYTES_MAX) {
-      throw new MalformedHistoryException(
+      throw new MalformedHistoryException.LimitExceeded(
           name, lines + 1, 1, InputLimits.exceeded("a line of more than 50 MB"));
     }
   }

@@ -70,6 +70,12 @@ public final class TextInput {
     return new MalformedHistoryException(file, line, column(), what);
   }
 
+  /** The error that the input exceeds a limit at the current position. */
+  public MalformedHistoryException limitExceeded(String what) {
+    return new MalformedHistoryException.LimitExceeded(
+        file, line, column(), InputLimits.exceeded(what));
+  }
+
   /** Begins an empty token. */
   public void beginToken() {
     tokenLength = 0;
@@ -83,7 +89,7 @@ public final class TextInput {
    */
   public void keep(int c, String what) throws MalformedHistoryException {
     if (tokenLength == InputLimits.BYTES_MAX) {
-      throw malformed(InputLimits.exceeded(what + " of more than 50 MB"));
+      throw limitExceeded(what + " of more than 50 MB");
     }
     if (tokenLength == token.length) {
       token = Arrays.copyOf(token, 2 * tokenLength);
