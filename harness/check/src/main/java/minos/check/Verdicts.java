@@ -1,10 +1,15 @@
 package minos.check;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
+import minos.history.Operation;
+import minos.model.ExternalModel;
+import minos.model.Model;
 
-/** Creates verdicts whose reason refers to operations. */
+/** Creates and examines verdicts in ways that are not part of the released {@link Verdict}. */
 public final class Verdicts {
   private Verdicts() {}
 
@@ -14,5 +19,27 @@ public final class Verdicts {
 
   public static Verdict unknown(String checker, Reason reason) {
     return new Verdict(Validity.UNKNOWN, checker, Reasons.of(reason), List.of());
+  }
+
+  /** Returns the verdict, or unknown if it rests on an {@link ExternalModel} that has failed. */
+  public static Verdict confirm(Model<?> model, Verdict verdict) {
+    return ExternalModel.failureOf(model)
+        .map(why -> Verdict.unknown(verdict.checker(), "Not checked: " + why + "."))
+        .orElse(verdict);
+  }
+
+  /** Those of the verdict itself and of all its parts, in their order. */
+  public static Stream<Counterexample> counterexamples(Verdict verdict) {
+    return Stream.concat(
+        verdict.counterexample().stream(),
+        verdict.parts().stream().flatMap(Verdicts::counterexamples));
+  }
+
+  /** The shortest contradiction in a verdict and its parts; empty if there is none. */
+  public static List<Operation> contradiction(Verdict verdict) {
+    return counterexamples(verdict)
+        .map(Counterexample::core)
+        .min(Comparator.comparingInt(List::size))
+        .orElse(List.of());
   }
 }

@@ -1,15 +1,13 @@
 package minos.library;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.ComposedChecker;
-import minos.check.Counterexample;
-import minos.check.Counterexamples;
 import minos.check.Limits;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
 import minos.history.Columns;
 import minos.history.History;
@@ -57,10 +55,7 @@ public final class LinearizabilityCheck {
    * The smallest set of operations that contradict each other; empty unless the history is invalid.
    */
   public List<Operation> contradiction() {
-    return Counterexamples.in(verdict)
-        .map(Counterexample::core)
-        .min(Comparator.comparingInt(List::size))
-        .orElse(List.of());
+    return Verdicts.contradiction(verdict);
   }
 
   /** The contradiction as the text of an SVG file; empty unless the history is invalid. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.Checker;
-import minos.check.Counterexamples;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
@@ -92,7 +92,7 @@ final class CheckPhase {
       return Optional.empty();
     }
     Set<String> anomalies =
-        Counterexamples.in(verdict).map(found -> found.certificate().rule()).collect(toSet());
+        Verdicts.counterexamples(verdict).map(found -> found.certificate().rule()).collect(toSet());
     Set<String> injected =
         faults.stream().filter(FaultRecord::proven).map(it -> it.fault().label()).collect(toSet());
     String workload = request.test().clients().workload();

@@ -1,10 +1,6 @@
 package minos.shrink;
 
-import java.util.Comparator;
 import java.util.List;
-import minos.check.Counterexample;
-import minos.check.Counterexamples;
-import minos.check.Verdict;
 import minos.cluster.Mishap;
 import minos.history.History;
 import minos.history.Operation;
@@ -27,14 +23,6 @@ public record FailedRun<R>(
   public FailedRun {
     contradiction = List.copyOf(contradiction);
     mishaps = List.copyOf(mishaps);
-  }
-
-  /** The shortest contradiction in a verdict and its parts; empty if there is none. */
-  public static List<Operation> contradiction(Verdict verdict) {
-    return Counterexamples.in(verdict)
-        .map(Counterexample::core)
-        .min(Comparator.comparingInt(List::size))
-        .orElse(List.of());
   }
 
   /** A copy whose schedule has the operations that the workload has generated. */

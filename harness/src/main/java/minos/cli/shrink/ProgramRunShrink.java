@@ -8,6 +8,7 @@ import minos.check.Checker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
@@ -58,7 +59,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
             RunSchedule.of(recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
                 .byRole(system),
             recorded.history(),
-            FailedRun.contradiction(verdict),
+            Verdicts.contradiction(verdict),
             ShrinkCandidateRun.mishaps(recorded.folder(), test),
             Optional.empty());
     ShrinkProgress progress = new ShrinkProgress(console, deadline);

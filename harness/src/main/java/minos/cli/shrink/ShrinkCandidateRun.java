@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Validity;
+import minos.check.Verdicts;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
@@ -73,7 +74,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
         new FailedRun<>(
             executed,
             outcome.history(),
-            setting.byNodes() ? List.of() : FailedRun.contradiction(outcome.verdict()),
+            setting.byNodes() ? List.of() : Verdicts.contradiction(outcome.verdict()),
             mishaps(outcome.folder(), setting.pattern()),
             Optional.of(of(executed, outcome))));
   }

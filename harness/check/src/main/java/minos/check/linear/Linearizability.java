@@ -3,8 +3,8 @@ package minos.check.linear;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
-import minos.check.ModelTrust;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.calls.CallsByObject;
 import minos.check.proof.Witness;
 import minos.check.proof.WitnessCheck;
@@ -114,7 +114,7 @@ public final class Linearizability implements Checker {
       return Verdict.valid(name());
     }
     CallsByObject layout = new CallsByObject(model, columns);
-    return ModelTrust.confirm(
+    return Verdicts.confirm(
         model,
         Verdict.of(name(), new ObjectCheckScheduler(layout, budget, threads, options).check()));
   }

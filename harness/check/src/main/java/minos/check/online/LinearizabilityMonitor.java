@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import minos.check.Budget;
 import minos.check.Limits;
-import minos.check.ModelTrust;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
@@ -202,7 +201,7 @@ public final class LinearizabilityMonitor {
     });
     return parts.isEmpty() && acceptsUnread && !isEmpty
         ? Verdict.valid(NAME)
-        : ModelTrust.confirm(model, Verdict.of(NAME, parts));
+        : Verdicts.confirm(model, Verdict.of(NAME, parts));
   }
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {

@@ -7,8 +7,8 @@ import java.util.function.IntPredicate;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Counterexample;
-import minos.check.ModelTrust;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
@@ -62,8 +62,7 @@ public record BoundedStaleness(
   @Override
   public Verdict check(Columns history, Budget budget) {
     if (age.isEmpty()) {
-      return withAllowance(
-          name, allowance, ModelTrust.confirm(model, linear.check(history, budget)));
+      return withAllowance(name, allowance, Verdicts.confirm(model, linear.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");

@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Limits;
-import minos.check.ModelTrust;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
@@ -41,7 +40,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
   @Override
   public Verdict check(Columns history, Budget budget) {
     try {
-      return ModelTrust.confirm(model, check(model, history, budget));
+      return Verdicts.confirm(model, check(model, history, budget));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(NAME, "Not checked: %s.".formatted(e.getMessage()));
     }

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import minos.check.Counterexample;
-import minos.check.Counterexamples;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.proof.Reason;
 import minos.check.proof.Step;
 import minos.check.proof.ViolationExplainer;
@@ -45,14 +45,14 @@ public record Contradiction(
 
   /** The contradiction with the fewest operations, in a verdict or its parts. */
   public static Optional<Contradiction> of(Verdict verdict) {
-    return Counterexamples.in(verdict)
+    return Verdicts.counterexamples(verdict)
         .min(Comparator.comparingInt(counterexample -> counterexample.core().size()))
         .map(Contradiction::of);
   }
 
   /** All contradictions, one for each object that failed, in the order of the verdict. */
   public static List<Contradiction> all(Verdict verdict) {
-    return Counterexamples.in(verdict).map(Contradiction::of).toList();
+    return Verdicts.counterexamples(verdict).map(Contradiction::of).toList();
   }
 
   /** The time at which the first operation began, in nanoseconds since the run began. */

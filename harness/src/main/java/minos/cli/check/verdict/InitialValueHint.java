@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Counterexample;
-import minos.check.Counterexamples;
 import minos.check.FallbackChecker;
 import minos.check.Limits;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
@@ -56,7 +56,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   /** The unwritten value that was read from most objects. */
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
     return mostFrequent(
-        Counterexamples.in(verdict)
+        Verdicts.counterexamples(verdict)
             .flatMap(example -> unexplained(example.certificate()).stream()));
   }
 
@@ -151,13 +151,13 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   }
 
   private static boolean hasUnwrittenReads(Verdict verdict) {
-    return Counterexamples.in(verdict)
+    return Verdicts.counterexamples(verdict)
         .anyMatch(example -> example.certificate().rule().equals(UNWRITTEN));
   }
 
   /** For each invalid object, the index of the operation that no order explains. */
   private static Map<Object, Long> violations(Verdict verdict) {
-    return Counterexamples.in(verdict)
+    return Verdicts.counterexamples(verdict)
         .map(Counterexample::refused)
         .collect(
             Collectors.toMap(

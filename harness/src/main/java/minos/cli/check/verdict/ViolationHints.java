@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.Checker;
-import minos.check.Counterexamples;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
@@ -76,7 +76,7 @@ public record ViolationHints(
 
   private Optional<String> ofNilReads(Verdict verdict) {
     boolean isOfNil =
-        Counterexamples.in(verdict)
+        Verdicts.counterexamples(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
     if (!isOfNil
