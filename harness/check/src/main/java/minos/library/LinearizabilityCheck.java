@@ -14,7 +14,7 @@ import minos.history.History;
 import minos.history.Operation;
 import minos.model.Model;
 import minos.report.picture.Contradiction;
-import minos.report.picture.ContradictionImage;
+import minos.report.picture.ContradictionChart;
 import minos.report.picture.RecordedTimes;
 
 /** Whether a history is linearizable, and if not, the few operations that show it. */
@@ -60,7 +60,7 @@ public final class LinearizabilityCheck {
 
   /** The contradiction as the text of an SVG file; empty unless the history is invalid. */
   public Optional<String> picture() {
-    return smallest.map(found -> ContradictionImage.of(found, List.of()));
+    return smallest.map(found -> ContradictionChart.image(found, List.of()));
   }
 
   /** The validity and its reasons, as for the message of an assertion. */

@@ -14,7 +14,7 @@ import minos.history.write.JsonLines;
 import minos.local.Folders;
 import minos.report.html.HtmlReport;
 import minos.report.picture.Contradiction;
-import minos.report.picture.ContradictionImage;
+import minos.report.picture.ContradictionChart;
 import minos.report.picture.OperationSpan;
 import minos.report.run.EarlierOccurrences;
 import minos.report.run.NodeActivity;
@@ -43,7 +43,7 @@ public final class RunReportWriter {
       Contradiction found = report.contradiction().get();
       folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
       folder.write("counterexample.jsonl", jsonLines(found, report.spans()));
-      folder.write("counterexample.svg", ContradictionImage.of(found, report.faultPeriods()));
+      folder.write("counterexample.svg", ContradictionChart.image(found, report.faultPeriods()));
     }
     folder.write(StatisticsJson.FILE, StatisticsJson.of(report));
     report = report.withFiles(linked(folder.path()));

@@ -2,8 +2,8 @@ package minos.check.online;
 
 import java.util.List;
 import java.util.Locale;
+import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
-import minos.check.proof.ViolationExplainer;
 import minos.history.Operation;
 
 /**
@@ -33,7 +33,7 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
   public Reason reason() {
     return Reason.of("No order explains this result: %s%s%s.")
         .formatted(
-            ViolationExplainer.phrase(refused),
+            OperationFormatter.phrase(refused),
             refused.key() == null ? "" : " on key " + refused.key(),
             possible.isEmpty() ? "" : "; the state could be " + String.join(", ", possible));
   }

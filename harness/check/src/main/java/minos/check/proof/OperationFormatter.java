@@ -9,7 +9,7 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Formats operations and values for users, such as {@code process 3 read 2 (ops 1801-1807)}. */
-final class OperationFormatter {
+public final class OperationFormatter {
   private static final int NAMED_MAX = 4;
   private static final int DEPTH_MAX = 20;
   private static final int ELEMENTS_MAX = 24;
@@ -22,7 +22,8 @@ final class OperationFormatter {
 
   private OperationFormatter() {}
 
-  static Reason phrase(Operation operation) {
+  /** Formats an operation, such as {@code process 3 read 2 (ops 1801-1807)}. */
+  public static Reason phrase(Operation operation) {
     String failure = operation.isFailed() ? ", which failed" : "";
     return Reason.of("process %d %s%s%s")
         .formatted(operation.process(), deed(operation), failure, where(operation, true));
@@ -194,7 +195,7 @@ final class OperationFormatter {
    * Formats a value briefly, however long it is; the string {@code "1"} keeps its quotes, unlike
    * the number 1.
    */
-  static String value(@Nullable Object value) {
+  public static String value(@Nullable Object value) {
     return cut(unambiguous(value, DEPTH_MAX));
   }
 

@@ -25,16 +25,6 @@ public final class ViolationExplainer {
     return ObjectAnomalyType.of(certificate).sentence(certificate, key);
   }
 
-  /** Formats a value briefly; the string {@code "1"} keeps its quotes, unlike the number 1. */
-  public static String value(@Nullable Object value) {
-    return OperationFormatter.value(value);
-  }
-
-  /** Formats an operation, such as {@code process 3 read 2 (ops 1801-1807)}. */
-  public static Reason phrase(Operation operation) {
-    return OperationFormatter.phrase(operation);
-  }
-
   /**
    * Explains a violation in several lines: what happened, why it is impossible, which orders were
    * tried, and whether a second check confirms it.
@@ -124,11 +114,14 @@ public final class ViolationExplainer {
     List<Reason> steps =
         prefix.stream()
             .map(step ->
-                Reason.of(phrase(step.operation()), " -> ", OperationFormatter.cut(step.state())))
+                Reason.of(
+                    OperationFormatter.phrase(step.operation()),
+                    " -> ",
+                    OperationFormatter.cut(step.state())))
             .toList();
     Reason then =
         left.size() == 1
-            ? Reason.of("this is not possible: ", phrase(left.getFirst()))
+            ? Reason.of("this is not possible: ", OperationFormatter.phrase(left.getFirst()))
             : Reason.of("no other operation is possible");
     return Reason.of("%s: %s. Then %s.")
         .formatted(first ? "A longest legal order" : "Another one", Reason.join("; ", steps), then);

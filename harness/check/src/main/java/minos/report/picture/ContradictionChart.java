@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import minos.report.html.markup.FillPatterns;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.StyleSheet;
@@ -30,6 +31,7 @@ public record ContradictionChart(
     long refused,
     List<? extends ChartFrame.Band> faults) {
   private static final int DRAWN_MAX = 300;
+  private static final int IN_IMAGE_MAX = 40;
   private static final int FIRST_SHOWN = 24;
   private static final int LANES_MAX = 40;
   private static final double LANE_HEIGHT = 28;
@@ -62,8 +64,20 @@ public record ContradictionChart(
     markup.leaf("p", caption(axis, shown), "class", "note");
   }
 
+  /** Draws the smallest contradiction as an SVG file, for bug reports and other pages. */
+  public static String image(Contradiction found, List<? extends ChartFrame.Band> faults) {
+    List<OperationSpan> spans = found.excerpt(IN_IMAGE_MAX);
+    return new ContradictionChart(
+            spans,
+            spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
+            found.details().order().get(),
+            found.refused().orElse(-1),
+            faults)
+        .file();
+  }
+
   /** Draws an SVG file that stands alone. */
-  String file() {
+  private String file() {
     TimeAxis axis = axis();
     List<OperationSpan> drawn = drawn(axis);
     Map<Integer, Integer> lanes = lanes(drawn);

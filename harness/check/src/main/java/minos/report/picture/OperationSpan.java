@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import minos.check.proof.ViolationExplainer;
+import minos.check.proof.OperationFormatter;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
@@ -79,7 +79,7 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
     Object argument = invoked.value();
     return argument == null
         ? invoked.f()
-        : invoked.f() + " " + shortened(ViolationExplainer.value(argument));
+        : invoked.f() + " " + shortened(OperationFormatter.value(argument));
   }
 
   /** The completion as text: {@code ok 3}, {@code fail}, {@code info: timeout}. */
@@ -113,11 +113,10 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   }
 
   private static String resultText(Op op) {
-    return shortened(ViolationExplainer.value(op.value()));
+    return shortened(OperationFormatter.value(op.value()));
   }
 
   private static String shortened(Object value) {
-    String text = value.toString();
-    return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX - 1) + "…";
+    return ChartFrame.shortened(value.toString(), TEXT_MAX);
   }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import minos.check.proof.ViolationExplainer;
+import minos.check.proof.OperationFormatter;
 import minos.history.Columns;
 import minos.history.Values;
 import minos.model.AddAndGetCounter;
@@ -135,6 +135,6 @@ public record IgnoredResults(Columns columns) {
         .flatMap(one -> columns.operation(one).completion())
         .map(end ->
             "ignores what %s returns, such as %.80s at index %d"
-                .formatted(end.f(), ViolationExplainer.value(end.value()), end.index()));
+                .formatted(end.f(), OperationFormatter.value(end.value()), end.index()));
   }
 }

@@ -18,8 +18,8 @@ import minos.check.Verdicts;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
+import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
-import minos.check.proof.ViolationExplainer;
 import minos.cli.check.choice.CheckOptions;
 import minos.history.Columns;
 import minos.model.Counter;
@@ -116,7 +116,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     String hint =
         "If the initial value was %s, add --initial %s"
             .formatted(
-                ViolationExplainer.value(value),
+                OperationFormatter.value(value),
                 text.matches("[\\w.-]+") ? text : "'" + text + "'");
     Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
     return switch (trial.validity()) {

@@ -6,7 +6,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
-import minos.report.picture.ContradictionImage;
+import minos.report.picture.ContradictionChart;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
 import org.junit.jupiter.api.DisplayName;
@@ -23,7 +23,7 @@ import org.xml.sax.InputSource;
 class ContradictionImageTest {
   private final RunReport run = SampleReports.staleRead();
   private final String svg =
-      ContradictionImage.of(run.contradiction().orElseThrow(), run.faultPeriods());
+      ContradictionChart.image(run.contradiction().orElseThrow(), run.faultPeriods());
 
   @Test
   void is_an_SVG_file_with_the_operations_that_contradict_each_other_and_no_others()
