@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.yaml.MalformedYamlException;
 
 /** All stores of the gallery, which comes with Minos. */
@@ -38,11 +38,9 @@ record Gallery(List<GalleryStore> stores) {
    */
   static Gallery read(Path root) throws IOException, MalformedYamlException {
     List<GalleryStore> stores = new ArrayList<>();
-    try (Stream<Path> folders = Files.list(root)) {
-      for (Path folder : folders.sorted().toList()) {
-        if (Files.exists(folder.resolve(GalleryFileParser.FILE))) {
-          stores.add(GalleryFileParser.read(folder));
-        }
+    for (Path folder : Folders.children(root)) {
+      if (Files.exists(folder.resolve(GalleryFileParser.FILE))) {
+        stores.add(GalleryFileParser.read(folder));
       }
     }
     return new Gallery(List.copyOf(stores));

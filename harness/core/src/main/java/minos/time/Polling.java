@@ -47,19 +47,15 @@ public final class Polling {
       if (System.nanoTime() - end >= 0) {
         return false;
       }
-      sleep(pauseMillis);
+      pause(Duration.ofMillis(pauseMillis));
       pauseMillis = Math.min(pauseMaxMillis, pauseMillis * 2);
     }
     return true;
   }
 
   public static void pause(Duration time) {
-    sleep(time.toMillis());
-  }
-
-  private static void sleep(long millis) {
     try {
-      Thread.sleep(millis);
+      Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting", e);

@@ -2,8 +2,6 @@ package minos.sim;
 
 /** Ends a simulated program at a requested crash point; not an error. */
 final class SimulatedCrashException extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   /**
    * @param where the crash point in words, for the node's log
    */

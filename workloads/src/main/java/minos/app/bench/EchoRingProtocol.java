@@ -1,12 +1,12 @@
 package minos.app.bench;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cluster.Client;
+import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class EchoRingProtocol implements MessageProtocol {
   /** Sends one message to the first program and waits until it has passed all programs. */
   void sendAndReturn(Runnable answered) {
     post().join(GUEST, message -> answered.run());
-    post().send(GUEST, nodes.getFirst(), message().put(GUEST, true));
+    post().send(GUEST, nodes.getFirst(), JsonTrees.object().put(GUEST, true));
   }
 
   /**
@@ -49,13 +49,10 @@ final class EchoRingProtocol implements MessageProtocol {
   void start(int messages) {
     for (int number = 0; number < messages; number++) {
       String node = nodes.get(number % nodes.size());
-      ObjectNode message = message().put("type", "append").put("term", 7).put("index", number);
+      ObjectNode message =
+          JsonTrees.object().put("type", "append").put("term", 7).put("index", number);
       post().send(next(node), node, message.put("entry", "put register 3 to " + number));
     }
-  }
-
-  private static ObjectNode message() {
-    return JsonNodeFactory.instance.objectNode();
   }
 
   private String next(String node) {
@@ -74,7 +71,7 @@ final class EchoRingProtocol implements MessageProtocol {
 
   @Override
   public Optional<ObjectNode> firstMessage(String node) {
-    return Optional.of(message().put(READY, true));
+    return Optional.of(JsonTrees.object().put(READY, true));
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import minos.app.course.CourseReport.Asked;
 import minos.app.course.CourseReport.Done;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -160,11 +161,7 @@ public final class CourseCommand implements Callable<Integer> {
       throw new BadArguments(
           "--program is empty; give the command of a replica, such as ./3700kvstore");
     }
-    try {
-      return CommandSplitter.of(program);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--program " + program + ": " + e.getMessage());
-    }
+    return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 
   private List<Asked> asked(List<CourseTestConfiguration> courses) {

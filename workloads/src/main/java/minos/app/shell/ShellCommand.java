@@ -18,6 +18,7 @@ import minos.app.shell.cluster.EmbeddedCluster;
 import minos.app.shell.cluster.ShellCluster;
 import minos.app.shell.verb.ShellSession;
 import minos.app.shell.verb.VerbResult;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -140,11 +141,7 @@ public final class ShellCommand implements Callable<Integer> {
     if (!connect.isEmpty()) {
       List<HostPort> servers = new ArrayList<>();
       for (String server : connect) {
-        try {
-          servers.add(HostPort.parse(server));
-        } catch (IllegalArgumentException e) {
-          throw new BadArguments("--connect: " + e.getMessage());
-        }
+        servers.add(ArgumentChecks.parsed("--connect: ", () -> HostPort.parse(server)));
       }
       return ConnectedCluster.to(servers, credentials());
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown if a history does not fit in memory; the message says what to do. */
 public final class HistoryTooLongException extends IOException {
-  private static final long serialVersionUID = 1;
   private static final int GIGABYTE_BITS = 30;
 
   public HistoryTooLongException(String name, OutOfMemoryError cause) {

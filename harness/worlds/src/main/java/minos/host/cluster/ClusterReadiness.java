@@ -16,19 +16,9 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /** Waits until servers that are running serve clients. */
-public final class ClusterReadiness {
+public record ClusterReadiness(Servers servers, Time time, StartProgress progress) {
   /** A user who expects a start within a second does not want to wait for minutes. */
   private static final int SLOWDOWN_MAX = 5;
-
-  private final Servers servers;
-  private final Time time;
-  private final StartProgress progress;
-
-  ClusterReadiness(Servers servers, Time time, StartProgress progress) {
-    this.servers = servers;
-    this.time = time;
-    this.progress = progress;
-  }
 
   /** Waits for something during the start. */
   public interface Wait {
