@@ -45,7 +45,7 @@ public final class ContainerCluster extends ServerCluster {
    * @param image image that is built if it is missing
    */
   public static Optional<String> unavailable(String image) {
-    try (Engine engine = Engine.connect()) {
+    try (Engine engine = Engine.find()) {
       Optional<String> unmet = EngineRequirements.unmet(engine);
       if (unmet.isPresent()) {
         return unmet;
@@ -59,12 +59,11 @@ public final class ContainerCluster extends ServerCluster {
           .map(why ->
               "Docker has no image %s and cannot pull it (%s); %s doctor --fix creates it"
                   .formatted(Images.BASE, why, MinosCommandName.get()));
-    } catch (ClusterFailed e) {
-      String why = String.valueOf(e.getMessage());
+    } catch (Engine.NoAnswer e) {
       return Optional.of(
-          why.startsWith(Engine.NO_ANSWER)
-              ? why + "; " + MinosCommandName.get() + " doctor --fix installs one"
-              : why);
+          e.getMessage() + "; " + MinosCommandName.get() + " doctor --fix installs one");
+    } catch (ClusterFailed e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

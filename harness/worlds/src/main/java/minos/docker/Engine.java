@@ -20,6 +20,7 @@ import minos.cluster.ClusterFailed;
 import minos.docker.engine.DockerSettings;
 import minos.docker.engine.EnginePing;
 import minos.docker.engine.SshTunnel;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
@@ -28,9 +29,6 @@ import org.testcontainers.dockerclient.TransportConfig;
  * its start-up checks, which pull a helper image.
  */
 public final class Engine implements AutoCloseable {
-  /** The beginning of the error message if no engine responds. */
-  static final String NO_ANSWER = "no Docker engine responds";
-
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /** Includes loading the client, which takes many seconds on a busy machine. */
@@ -57,6 +55,13 @@ public final class Engine implements AutoCloseable {
     }
   }
 
+  /** No engine responds, perhaps because none is installed. */
+  static final class NoAnswer extends Exception {
+    private NoAnswer(String where, @Nullable Throwable cause) {
+      super("no Docker engine responds " + where, cause);
+    }
+  }
+
   private Engine(Way way, DockerClient client) {
     this.client = client;
     this.way = way;
@@ -71,7 +76,15 @@ public final class Engine implements AutoCloseable {
    * @throws ClusterFailed if none responds; the message lists the tried addresses
    */
   public static Engine connect() throws ClusterFailed {
+    try {
+      return find();
+    } catch (NoAnswer e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
 
+  /** Like {@link #connect()}, but tells a missing engine from an invalid configuration. */
+  static Engine find() throws ClusterFailed, NoAnswer {
     Optional<String> missing = new DockerSettings(System.getenv()).missingContext();
     if (missing.isPresent()) {
       throw new ClusterFailed(
@@ -84,7 +97,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  static Engine connect(List<TransportConfig> engines) throws ClusterFailed {
+  static Engine connect(List<TransportConfig> engines) throws NoAnswer {
     List<String> refusals = new ArrayList<>();
     for (TransportConfig engine : engines) {
       URI endpoint = engine.getDockerHost();
@@ -99,11 +112,11 @@ public final class Engine implements AutoCloseable {
         refusals.add(endpoint + ": " + e.getMessage());
       }
     }
-    throw new ClusterFailed(NO_ANSWER + " (" + String.join("; ", refusals) + ")");
+    throw new NoAnswer("(" + String.join("; ", refusals) + ")", null);
   }
 
   /** Connects on another thread, since the client has no time limit. */
-  private static Engine answering(Way way, TransportConfig engine) throws ClusterFailed {
+  private static Engine answering(Way way, TransportConfig engine) throws NoAnswer {
     TransportConfig config =
         TransportConfig.builder().dockerHost(way.socket()).sslConfig(engine.getSslConfig()).build();
     FutureTask<Engine> connection =
@@ -120,7 +133,7 @@ public final class Engine implements AutoCloseable {
           e instanceof TimeoutException
               ? "no response within " + CONNECT_LIMIT.toSeconds() + " s"
               : reason(e);
-      throw new ClusterFailed(NO_ANSWER + " at " + way.endpoint() + ": " + why, e);
+      throw new NoAnswer("at " + way.endpoint() + ": " + why, e);
     }
   }
 

@@ -13,7 +13,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import minos.cluster.ClusterFailed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -87,9 +86,9 @@ class EngineTest {
   }
 
   private static String lastErrorLine(URI endpoint) {
-    ClusterFailed failure =
+    Engine.NoAnswer failure =
         assertThrows(
-            ClusterFailed.class,
+            Engine.NoAnswer.class,
             () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
     return String.valueOf(failure.getMessage());
   }

@@ -83,7 +83,10 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
         started.engine().client().loadImageCmd(image).exec();
       }
       return started;
-    } catch (IOException | ClusterFailed | RuntimeException e) {
+    } catch (Engine.NoAnswer e) {
+      end(daemon, folder);
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    } catch (IOException | RuntimeException e) {
       end(daemon, folder);
       throw e;
     }
