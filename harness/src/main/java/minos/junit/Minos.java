@@ -12,7 +12,6 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.History;
-import minos.history.read.HistoryReader;
 import minos.model.Model;
 import minos.model.Models;
 import minos.report.Paint;
@@ -92,9 +91,7 @@ public final class Minos {
       throw new AssertionError("no calls were recorded; call history().record(...)");
     }
     Verdict verdict =
-        new TimedCheck(Limits.DEFAULT)
-            .check(new HistoryReader.Reading(recorded, List.of()), new Linearizability(model))
-            .verdict();
+        new TimedCheck(Limits.DEFAULT).check(recorded, new Linearizability(model)).verdict();
     if (verdict.validity() != Validity.VALID) {
       throw new AssertionError(
           VerdictLine.verdict(verdict.validity())

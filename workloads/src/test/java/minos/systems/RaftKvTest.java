@@ -90,9 +90,15 @@ class RaftKvTest {
   @Test
   void keeps_what_it_acknowledged_when_every_machine_loses_its_power() throws Exception {
     SimSettings slowDisks =
-        SimSettings.CALM
-            .withForce(new DelayDistribution(50_000_000, 99_000_000, 0, 99_000_000))
-            .withPowerLoss(1);
+        new SimSettings(
+            SimSettings.CALM.network(),
+            SimSettings.CALM.tcp(),
+            SimSettings.CALM.loss(),
+            SimSettings.CALM.resets(),
+            SimSettings.CALM.duplication(),
+            new DelayDistribution(50_000_000, 99_000_000, 0, 99_000_000),
+            1,
+            SimSettings.CALM.bias());
     Cluster cluster = start(slowDisks);
     Completion written = call(cluster.open(0), "write", 42L);
 

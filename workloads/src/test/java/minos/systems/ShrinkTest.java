@@ -19,6 +19,7 @@ import minos.run.loop.SimulatedRun;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
 import minos.shrink.Shrinker;
+import minos.shrink.SimulatedTrials;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -68,10 +69,9 @@ class ShrinkTest {
     RunSchedule least =
         new Shrinker(
                 found.schedule(),
-                found.failing(),
-                () -> trials.incrementAndGet() > TRIALS,
+                new SimulatedTrials(found.failing(), () -> trials.incrementAndGet() > TRIALS, 1),
                 true,
-                1,
+                false,
                 (what, before, after, runs) -> {})
             .run();
 

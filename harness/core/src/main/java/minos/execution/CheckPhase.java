@@ -40,6 +40,8 @@ final class CheckPhase {
   private volatile boolean checking;
   private volatile boolean stopAsked;
 
+  private record CheckedHistory(History history, Verdict verdict, long nanos) {}
+
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
     this.listener = listener;
@@ -63,8 +65,9 @@ final class CheckPhase {
     folder.write("faults.json", FaultsJson.of(ended.faults()));
     listener.phase("checking the history");
     checking = true;
-    TimedCheck.CheckedHistory checked = checkedHistory(folder, ended.live());
-    Verdict verdict = RunVerdicts.combine(checked.verdict(), ofRun(folder, ended, checked));
+    CheckedHistory checked = checkedHistory(folder, ended.live());
+    Verdict verdict =
+        RunVerdicts.combine(checked.verdict(), ofRun(folder, ended, checked.history()));
     folder.write(
         "verdict.json", VerdictJson.of(verdict, checked.nanos(), ended.coverage(), ended.faults()));
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
@@ -102,21 +105,20 @@ final class CheckPhase {
   }
 
   /** The verdict on the run itself, with those on the servers' logs and on a repetition. */
-  private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
+  private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, History history)
       throws FileAccessException {
     Optional<ServerLogFormat> format = request.system().logFormat();
-    NodeLogs logs = NodeLogs.of(folder, ended.info(), checked.history());
+    NodeLogs logs = NodeLogs.of(folder, ended.info(), history);
     Verdict ofRun =
         new LogLineCheck(request.system().profile().logLines(), ended.faults())
             .extend(ended.runVerdict(), logs);
     if (request.runsTwice()
         && !stopAsked
-        && !checked.history().ops().isEmpty()
+        && !history.ops().isEmpty()
         && !RepeatabilityCheck.isPartOf(ofRun)) {
       listener.phase("running the seed again");
       LOG.info("running the seed again");
-      ofRun =
-          RunVerdicts.and(ofRun, new RepeatabilityCheck(request.run()).check(checked.history()));
+      ofRun = RunVerdicts.and(ofRun, new RepeatabilityCheck(request.run()).check(history));
     }
     return format.isEmpty()
         ? ofRun
@@ -126,24 +128,25 @@ final class CheckPhase {
   /**
    * Checks the recorded history; if that does not fit in memory, uses the result of the live check.
    */
-  private TimedCheck.CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
+  private CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
     Checker checker = SecondOpinionChecker.of(request.run().checker(), request.knossos());
     try {
-      TimedCheck.CheckedHistory recorded = check.check(read(folder), checker);
-      return live.map(one -> recorded.withVerdict(one.combinedWith(recorded.verdict())))
-          .orElse(recorded);
+      History history = read(folder);
+      TimedCheck.TimedVerdict timed = check.check(history, checker);
+      Verdict verdict = live.map(one -> one.combinedWith(timed.verdict())).orElse(timed.verdict());
+      return new CheckedHistory(history, verdict, timed.nanos());
     } catch (HistoryTooLongException e) {
       String why = "No operations are shown: " + e.getMessage() + ".";
       Verdict verdict =
           live.map(one -> one.withoutRecheck(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
-      return new TimedCheck.CheckedHistory(new History(List.of()), verdict, 0, List.of());
+      return new CheckedHistory(new History(List.of()), verdict, 0);
     }
   }
 
-  private static HistoryReader.Reading read(RunFolder folder)
+  private static History read(RunFolder folder)
       throws FileAccessException, HistoryTooLongException {
     try {
       return HistoryReader.read(folder.history());

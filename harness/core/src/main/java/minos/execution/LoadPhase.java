@@ -15,6 +15,7 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultRecord;
+import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
@@ -110,10 +111,10 @@ final class LoadPhase {
       ActiveFaultJournal journal) {
     Optional<LiveChecker> live = liveChecker();
     try {
-      warnOfUnknownLeader(request.run().faults(cluster));
+      FaultSupport support = request.run().support(cluster.lacks());
+      warnOfUnknownLeader(request.test().faults().scheduled(support));
       RunPlan plan = request.run().plan(cluster).with(ballast);
-      NotTestedFinder finder =
-          new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan);
+      NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
       Runner active = runner(plan, cluster, time, sink, journal, live);
@@ -254,7 +255,7 @@ final class LoadPhase {
    * converted to times in the run.
    */
   private RunInfo withStartTime(RunInfo info, Runner active) {
-    Instant began = WallClock.system().now().minusNanos(active.nanos());
+    Instant began = WallClock.now().minusNanos(active.nanos());
     return request.test().isSimulated() ? info : info.with(RunInfo.BEGAN, began.toString());
   }
 }

@@ -120,7 +120,7 @@ record RunDifference(Step one, Step other, boolean isReordered) {
 
   /** Whether a number is within an hour of a real clock of this machine. */
   private static boolean isRealTime(String number) {
-    Instant now = WallClock.system().now();
+    Instant now = WallClock.now();
     if (number.contains("T")) {
       return number.startsWith(now.toString().substring(0, 4));
     }

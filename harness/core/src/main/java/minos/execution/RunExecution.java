@@ -64,7 +64,7 @@ public final class RunExecution {
    */
   public RunOutcome execute() throws FileAccessException, ClusterFailed {
     Test test = request.test();
-    Instant started = WallClock.system().now();
+    Instant started = WallClock.now();
     RunFolder folder = RunFolder.create(request.results(), test.name(), started);
     RunInfo info =
         new RunInfo(

@@ -62,7 +62,7 @@ public final class RunLog implements AutoCloseable {
       return;
     }
     StringWriter text = new StringWriter();
-    TIME.formatTo(WallClock.system().now(), text);
+    TIME.formatTo(WallClock.now(), text);
     text.append(" " + level + " ".repeat(6 - level.length()) + writer + " " + message + "\n");
     if (cause != null) {
       cause.printStackTrace(new PrintWriter(text));

@@ -48,7 +48,7 @@ public record FaultSelection(
   }
 
   /** The selected faults for which the script or the schedule has a place. */
-  List<NamedFaults> scheduled(FaultSupport support) {
+  public List<NamedFaults> scheduled(FaultSupport support) {
     return script
         .map(FaultScript::kinds)
         .orElseGet(() -> timing.pattern().used(resolve(support), support.nodes()));

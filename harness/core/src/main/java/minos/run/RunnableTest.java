@@ -1,6 +1,5 @@
 package minos.run;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +12,6 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.capability.StoreFaults;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
 import minos.time.RealTime;
 import minos.time.Time;
 import minos.time.VirtualTime;
@@ -60,11 +58,6 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
    */
   public FaultSupport support(Map<Capability, String> lacks) {
     return FaultSupport.of(system, test.deployment()).without(lacks);
-  }
-
-  /** The faults that the test selects, before they are adapted to what the system tells. */
-  public List<NamedFaults> faults(StoreFaults cluster) {
-    return test.faults().scheduled(support(cluster.lacks()));
   }
 
   /** What a run does with a cluster that has started. */

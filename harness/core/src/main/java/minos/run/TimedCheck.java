@@ -1,6 +1,5 @@
 package minos.run;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import minos.check.Budget;
@@ -15,7 +14,6 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.History;
-import minos.history.read.HistoryReader;
 import minos.time.RealTime;
 
 /**
@@ -33,27 +31,9 @@ public final class TimedCheck {
     this.limits = limits;
   }
 
-  /**
-   * A checked history, its verdict and the duration of the check.
-   *
-   * @param warnings what was ignored in the history and why, one line each
-   */
-  public record CheckedHistory(
-      History history, Verdict verdict, long nanos, List<String> warnings) {
-    public CheckedHistory withVerdict(Verdict other) {
-      return new CheckedHistory(history, other, nanos, warnings);
-    }
-  }
-
   /** Ends the check as if its time limit had been reached. Thread-safe. */
   public void cancel() {
     givenUp = true;
-  }
-
-  public CheckedHistory check(HistoryReader.Reading reading, Checker checker) {
-    TimedVerdict timed = check(reading.history(), checker);
-    return new CheckedHistory(
-        reading.history(), timed.verdict(), timed.nanos(), reading.warnings());
   }
 
   /** A verdict and the duration of the check. */

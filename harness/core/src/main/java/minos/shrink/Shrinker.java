@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.fault.Fault;
@@ -55,24 +53,8 @@ public final class Shrinker {
   }
 
   /**
-   * Creates a shrinker of a simulated run.
-   *
    * @param failing the schedule to shrink
-   * @param fails whether a schedule fails in the same way; called on several threads
-   * @param over whether time is up; the smallest schedule until then is the result
    * @param tellsWhoLeads whether the system reports its leader, so that faults can target it
-   */
-  public Shrinker(
-      RunSchedule failing,
-      Predicate<RunSchedule> fails,
-      BooleanSupplier over,
-      boolean tellsWhoLeads,
-      int threads,
-      Listener progress) {
-    this(failing, new SimulatedTrials(fails, over, threads), tellsWhoLeads, false, progress);
-  }
-
-  /**
    * @param fixedNodes whether the number of nodes cannot change
    */
   public Shrinker(

@@ -7,13 +7,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Trials in the simulation, where a schedule that has failed once with a seed always does. */
-final class SimulatedTrials implements Trials {
+public final class SimulatedTrials implements Trials {
   private final Predicate<RunSchedule> fails;
   private final BooleanSupplier over;
   private final int threads;
   private long count;
 
-  SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier over, int threads) {
+  /**
+   * @param fails whether a schedule fails in the same way; called on several threads
+   * @param over whether time is up; the smallest schedule until then is the result
+   */
+  public SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier over, int threads) {
     this.fails = fails;
     this.over = over;
     this.threads = threads;

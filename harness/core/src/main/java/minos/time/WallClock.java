@@ -3,12 +3,10 @@ package minos.time;
 import java.time.Instant;
 
 /** The date and time of day: for folder names and reports, never for measuring. */
-@FunctionalInterface
-public interface WallClock {
-  Instant now();
+public final class WallClock {
+  private WallClock() {}
 
-  /** The clock of this machine. */
-  static WallClock system() {
-    return Instant::now;
+  public static Instant now() {
+    return Instant.now();
   }
 }

@@ -67,7 +67,13 @@ class ShrinkerTest {
   @Test
   void keeps_a_node_by_name_where_nobody_can_tell_who_leads() {
     RunSchedule least =
-        new Shrinker(WHOLE, ShrinkerTest::kills, () -> false, false, 1, this::step).run();
+        new Shrinker(
+                WHOLE,
+                new SimulatedTrials(ShrinkerTest::kills, () -> false, 1),
+                false,
+                false,
+                this::step)
+            .run();
 
     assertEquals("kill-one", least.faults().getFirst().fault().label());
   }
@@ -103,7 +109,13 @@ class ShrinkerTest {
             recorded, new History(List.of()), List.of(fault("kill-one", List.of("n4"), 2)), true);
 
     RunSchedule least =
-        new Shrinker(whole, it -> it.faults().size() == 1, () -> false, false, 1, this::step).run();
+        new Shrinker(
+                whole,
+                new SimulatedTrials(it -> it.faults().size() == 1, () -> false, 1),
+                false,
+                false,
+                this::step)
+            .run();
 
     assertEquals(1, least.nodes());
     assertEquals(List.of("n0"), least.toTest(recorded).nodeNames());
@@ -126,7 +138,12 @@ class ShrinkerTest {
         it -> it.mishaps().orElseThrow().stream().anyMatch(mishap -> mishap.number() == 9);
 
     RunSchedule least =
-        new Shrinker(WHOLE.withMishaps(mishaps), losesTheNinth, () -> false, true, 1, this::step)
+        new Shrinker(
+                WHOLE.withMishaps(mishaps),
+                new SimulatedTrials(losesTheNinth, () -> false, 1),
+                true,
+                false,
+                this::step)
             .run();
 
     assertEquals(Optional.of(List.of(new Mishap("n1", "n2", 9, List.of()))), least.mishaps());
@@ -137,14 +154,21 @@ class ShrinkerTest {
     int[] left = {9};
 
     RunSchedule least =
-        new Shrinker(WHOLE, it -> writes(it, 17), () -> left[0]-- <= 0, true, 1, this::step).run();
+        new Shrinker(
+                WHOLE,
+                new SimulatedTrials(it -> writes(it, 17), () -> left[0]-- <= 0, 1),
+                true,
+                false,
+                this::step)
+            .run();
 
     assertTrue(least.operations() < WHOLE.operations() && least.operations() > 1, steps::toString);
     assertTrue(writes(least, 17));
   }
 
   private RunSchedule shrink(Predicate<RunSchedule> fails) {
-    return new Shrinker(WHOLE, fails, () -> false, true, 1, this::step).run();
+    return new Shrinker(WHOLE, new SimulatedTrials(fails, () -> false, 1), true, false, this::step)
+        .run();
   }
 
   private void step(String what, RunSchedule before, RunSchedule after, long trials) {

@@ -57,9 +57,7 @@ public final class CaseRunResultFactory {
             : Optional.empty(),
         SecondOpinion.in(outcome.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
-            WallClock.system().now(),
-            Duration.ofNanos(wallNanos),
-            Duration.ofNanos(outcome.checkNanos())),
+            WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(outcome.checkNanos())),
         figures(report, faults(outcome.faults())),
         outcome.coverage().notTested());
   }
@@ -70,7 +68,7 @@ public final class CaseRunResultFactory {
         FaultUnavailableException.caused(failure)
             ? CaseRunResult.Ending.FAULT_UNAVAILABLE
             : CaseRunResult.Ending.ERROR,
-        WallClock.system().now(),
+        WallClock.now(),
         "Minos could not run this case: " + failure.getMessage(),
         Duration.ofNanos(wallNanos));
   }

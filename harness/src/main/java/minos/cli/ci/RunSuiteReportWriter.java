@@ -28,7 +28,7 @@ import minos.time.WallClock;
 public final class RunSuiteReportWriter {
   private static final String NAME = "run";
 
-  private final Instant started = WallClock.system().now();
+  private final Instant started = WallClock.now();
   private final String store;
   private final List<CaseReport> cases = new ArrayList<>();
 

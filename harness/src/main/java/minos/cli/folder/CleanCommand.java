@@ -73,7 +73,7 @@ public final class CleanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException {
-    Instant now = WallClock.system().now();
+    Instant now = WallClock.now();
     Limits limits = limits(now);
     List<RunSummary> all = new RunIndex(results.folder()).runs();
     RunPruner cleaning = new RunPruner(results.folder(), now);

@@ -233,7 +233,7 @@ public final class RunCommand implements Callable<Integer> {
 
   /** A new seed, short enough to type. */
   private static long freshSeed() {
-    return new Seed(WallClock.system().now().hashCode()).below(SEEDS);
+    return new Seed(WallClock.now().hashCode()).below(SEEDS);
   }
 
   private static WorldChoice chosenWorld(ResolvedRun run) throws BadArguments, ClusterFailed {

@@ -19,6 +19,7 @@ import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
 import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
+import minos.shrink.SimulatedTrials;
 import minos.time.Durations;
 
 /** Shrinks a simulated run, whose failure can be repeated exactly. */
@@ -68,10 +69,10 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     Shrinker shrinker =
         new Shrinker(
             whole,
-            failing,
-            deadline::isOver,
+            new SimulatedTrials(
+                failing, deadline::isOver, Runtime.getRuntime().availableProcessors()),
             failing.system().tellsWhoLeads(),
-            Runtime.getRuntime().availableProcessors(),
+            false,
             (what, before, after, trials) ->
                 console.say(
                     "%8s  %-13s  %s"

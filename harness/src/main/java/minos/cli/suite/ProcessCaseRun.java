@@ -131,7 +131,7 @@ final class ProcessCaseRun implements CaseRun {
   private CaseRunResult failed(String why, long startNanos) {
     return CaseRunResult.failed(
         CaseRunResult.Ending.ERROR,
-        WallClock.system().now(),
+        WallClock.now(),
         why,
         Duration.ofNanos(clock.nanos() - startNanos));
   }

@@ -323,7 +323,7 @@ public final class SuiteCommand implements Callable<Integer> {
   private static SuiteReport beginning(SuiteReport.Request request, SuitePlan plan) {
     return new SuiteReport(
         request,
-        WallClock.system().now(),
+        WallClock.now(),
         Duration.ZERO,
         false,
         RunSuiteReportWriter.versions(),
@@ -339,7 +339,7 @@ public final class SuiteCommand implements Callable<Integer> {
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
         RealTimeCapacity.ofThisMachine(realTimeRuns()),
         failFast,
-        LocalDate.ofInstant(WallClock.system().now(), ZoneOffset.UTC));
+        LocalDate.ofInstant(WallClock.now(), ZoneOffset.UTC));
   }
 
   private OptionalInt realTimeRuns() {

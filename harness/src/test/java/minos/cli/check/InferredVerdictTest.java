@@ -137,7 +137,7 @@ class InferredVerdictTest {
     for (String line : Files.readAllLines(Path.of("src/test/resources/exit-codes.tsv"))) {
       Path file = Path.of(line.split("\t", 2)[1]);
       if (line.startsWith("0\t") && !file.startsWith(RecordedFiles.SHARED)) {
-        History history = HistoryReader.read(file).history();
+        History history = HistoryReader.read(file);
         examples.add(() ->
             corrupted.addAndGet(
                 assertEachCorruptionCounts(file.toString(), history, JepsenTest.beside(file))));

@@ -53,7 +53,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
         .removeIf(each -> {
           try {
             long size = each.getKey().toFile().length();
-            each.getValue().reached(size, WallClock.system().now());
+            each.getValue().reached(size, WallClock.now());
             FileFollower follower = followers.get(each.getKey());
             if (follower != null) {
               follower.readUpTo(size);

@@ -51,7 +51,15 @@ public record SimSettings(
    * after 200 to 400 ms, and one in five hundred is lost, so that clients have to retry.
    */
   public static final SimSettings DEFAULT =
-      CALM.with(new Retransmission(0.001, CALM.tcp.resend(), 0)).withLoss(0.002).withResets(0.002);
+      new SimSettings(
+          CALM.network,
+          new Retransmission(0.001, CALM.tcp.resend(), 0),
+          0.002,
+          0.002,
+          CALM.duplication,
+          CALM.force,
+          CALM.powerLoss,
+          CALM.bias);
 
   public SimSettings {
     Fractions.require("loss", loss);
@@ -65,30 +73,6 @@ public record SimSettings(
    */
   public static SimSettings of(SystemUnderTest.Setup setup) {
     return setup.deployment().swarm() ? RandomSimSettings.drawn(setup.seed()) : DEFAULT;
-  }
-
-  SimSettings with(Retransmission repeats) {
-    return new SimSettings(network, repeats, loss, resets, duplication, force, powerLoss, bias);
-  }
-
-  SimSettings withLoss(double share) {
-    return new SimSettings(network, tcp, share, resets, duplication, force, powerLoss, bias);
-  }
-
-  SimSettings withResets(double share) {
-    return new SimSettings(network, tcp, loss, share, duplication, force, powerLoss, bias);
-  }
-
-  SimSettings withDuplication(double share) {
-    return new SimSettings(network, tcp, loss, resets, share, force, powerLoss, bias);
-  }
-
-  public SimSettings withForce(DelayDistribution delay) {
-    return new SimSettings(network, tcp, loss, resets, duplication, delay, powerLoss, bias);
-  }
-
-  public SimSettings withPowerLoss(double share) {
-    return new SimSettings(network, tcp, loss, resets, duplication, force, share, bias);
   }
 
   /** Describes the settings in words, for the report of a run. */

@@ -100,6 +100,6 @@ class ClocksInAnyImageTest {
 
   private static double secondsAhead() {
     return Double.parseDouble(GreetingServers.answer(cluster, "n1"))
-        - WallClock.system().now().getEpochSecond();
+        - WallClock.now().getEpochSecond();
   }
 }

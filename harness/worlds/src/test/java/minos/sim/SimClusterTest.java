@@ -149,7 +149,7 @@ class SimClusterTest {
   @Test
   void keeps_the_newest_lines_of_every_life_also_of_nodes_that_are_down(@TempDir Path folder)
       throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM.withPowerLoss(0));
+    Cluster cluster = toy.start(1, CalmSettings.withPowerLoss(0));
     for (int i = 0; i < SimLogFiles.LINES_MAX - 5; i++) {
       toy.host("n1").log("filler");
     }
@@ -211,7 +211,7 @@ class SimClusterTest {
   /** Three chattering nodes with a client, through a cut, a pause, kills and restarts. */
   private static List<String> eventful(long seed) throws Exception {
     ToySystem toy = new ToySystem();
-    Cluster cluster = toy.start(seed, SimSettings.CALM.withLoss(0.1).withDuplication(0.1));
+    Cluster cluster = toy.start(seed, CalmSettings.withLossAndDuplication(0.1, 0.1));
     ToySystem.THREE.forEach(node -> toy.server(node).chatter());
     toy.pass(100 * MS);
     cluster.network().drop(new Grudge(Map.of("n1", Set.of("n2"))));

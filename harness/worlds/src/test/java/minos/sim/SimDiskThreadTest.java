@@ -29,7 +29,7 @@ class SimDiskThreadTest {
     Set<Long> sizes = new TreeSet<>();
     for (long seed = 0; seed < 20; seed++) {
       ToySystem toy = new ToySystem();
-      Node n1 = toy.start(seed, SimSettings.CALM.withPowerLoss(1)).nodes().getFirst();
+      Node n1 = toy.start(seed, CalmSettings.withPowerLoss(1)).nodes().getFirst();
       SimDiskThread disk = toy.host("n1").diskThread();
       List<String> reported = new ArrayList<>();
       disk.commit(() -> append(disk.files()), () -> reported.add("durable"));

@@ -94,8 +94,7 @@ class SimNetworkTest {
   @Test
   void delivers_messages_after_the_cut_if_their_connection_outlives_it() throws Exception {
     Cluster cluster =
-        toy.start(
-            1, SimSettings.CALM.with(new Retransmission(0, SimSettings.CALM.tcp().resend(), 1)));
+        toy.start(1, CalmSettings.with(new Retransmission(0, SimSettings.CALM.tcp().resend(), 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");
@@ -111,7 +110,7 @@ class SimNetworkTest {
 
   @Test
   void never_cuts_a_client_off() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM.withLoss(1));
+    Cluster cluster = toy.start(1, CalmSettings.withLossAndDuplication(1, 0));
     Client client = cluster.open(7);
 
     cluster.network().drop(new Grudge(Map.of("n1", Set.of("n2", "n3"))));
@@ -253,7 +252,7 @@ class SimNetworkTest {
 
   @Test
   void tells_a_client_whose_message_was_lost_that_its_connection_broke() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM.withResets(1));
+    Cluster cluster = toy.start(1, CalmSettings.withResets(1));
     Client client = cluster.open(7);
 
     client.invoke(asking("echo"), done -> {});
@@ -306,7 +305,7 @@ class SimNetworkTest {
 
   @Test
   void loses_and_doubles_messages_between_nodes_if_it_is_told_to() throws Exception {
-    toy.start(1, SimSettings.CALM.withLoss(0.3).withDuplication(0.5));
+    toy.start(1, CalmSettings.withLossAndDuplication(0.3, 0.5));
 
     IntStream.range(0, 1000).forEach(i -> toy.host("n1").send("n2", i));
     toy.pass(20 * MS);
@@ -321,8 +320,7 @@ class SimNetworkTest {
   @Test
   void delivers_late_what_it_has_to_send_again() throws Exception {
     Cluster cluster =
-        toy.start(
-            1, SimSettings.CALM.with(new Retransmission(1, SimSettings.CALM.tcp().resend(), 0)));
+        toy.start(1, CalmSettings.with(new Retransmission(1, SimSettings.CALM.tcp().resend(), 0)));
 
     toy.host("n1").send("n2", "late");
     cluster.open(7).invoke(asking("echo"), done -> {});

@@ -79,7 +79,7 @@ class SimNodeTest {
     Set<Long> sizes = new TreeSet<>();
     for (long seed = 0; seed < 20; seed++) {
       ToySystem toy = new ToySystem();
-      Node n1 = toy.start(seed, SimSettings.CALM.withPowerLoss(powerLoss)).nodes().getFirst();
+      Node n1 = toy.start(seed, CalmSettings.withPowerLoss(powerLoss)).nodes().getFirst();
       toy.server("n1").write(true);
       toy.pass(200 * MS);
       toy.server("n1").write(false);

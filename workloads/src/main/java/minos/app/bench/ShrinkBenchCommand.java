@@ -24,6 +24,7 @@ import minos.run.loop.SimulatedRun;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
 import minos.shrink.Shrinker;
+import minos.shrink.SimulatedTrials;
 import minos.text.TextTable;
 import minos.time.Durations;
 import minos.time.RealTime;
@@ -174,10 +175,12 @@ final class ShrinkBenchCommand implements Callable<Integer> {
     RunSchedule least =
         new Shrinker(
                 whole,
-                found.failing(),
-                () -> clock.nanos() - begun > budget.toNanos(),
+                new SimulatedTrials(
+                    found.failing(),
+                    () -> clock.nanos() - begun > budget.toNanos(),
+                    Runtime.getRuntime().availableProcessors()),
                 found.failing().system().tellsWhoLeads(),
-                Runtime.getRuntime().availableProcessors(),
+                false,
                 (what, before, after, trials) -> {})
             .run();
     shrunk.add(least);

@@ -61,8 +61,7 @@ final class InvariantMonitor {
     try {
       at.run();
     } catch (PropertyViolationError e) {
-      String[] said = String.valueOf(e.getMessage()).split(": ", 2);
-      sighting = Optional.of(new Sighting(said[0], said[1], nanos.getAsLong()));
+      sighting = Optional.of(new Sighting(e.property(), e.what(), nanos.getAsLong()));
     } catch (RuntimeException e) {
       sighting = Optional.of(new Sighting("Sanity", e.toString(), nanos.getAsLong()));
     }

@@ -71,10 +71,10 @@ public final class HistoryReader {
    *
    * @throws HistoryTooLongException if it does not fit in memory
    */
-  public static Reading read(Path file) throws IOException, MalformedHistoryException {
+  public static History read(Path file) throws IOException, MalformedHistoryException {
     LoadedHistory loaded = load(file);
     try {
-      return new Reading(loaded.columns().history(), loaded.warnings());
+      return loaded.columns().history();
     } catch (OutOfMemoryError e) {
       throw new HistoryTooLongException(file.toString(), e);
     }
@@ -134,10 +134,10 @@ public final class HistoryReader {
       throws IOException, MalformedHistoryException {
     byte[] raw = peek(text, PEEK_BYTES);
     if (DbcopBinaryReader.isFormat(raw)) {
-      return loaded(DbcopBinaryReader.load(text, problems), HistoryFormat.EDN, problems, List.of());
+      return loaded(DbcopBinaryReader.load(text, problems), problems, List.of());
     }
     if (CobraLogReader.isFormat(raw)) {
-      return loaded(CobraLogReader.load(text, problems), HistoryFormat.EDN, problems, List.of());
+      return loaded(CobraLogReader.load(text, problems), problems, List.of());
     }
     BufferedInputStream in =
         NewlineConverter.areReturns(raw)
@@ -146,13 +146,12 @@ public final class HistoryReader {
     byte[] begin = peek(in, PEEK_BYTES);
     List<String> notes = new ArrayList<>();
     if (SessionTextReader.isFormat(begin)) {
-      return loaded(SessionTextReader.load(in, problems), HistoryFormat.EDN, problems, notes);
+      return loaded(SessionTextReader.load(in, problems), problems, notes);
     }
     if (new String(begin, 0, Math.min(begin.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
         .stripLeading()
         .matches("(?is)<(!doctype )?html.*")) {
-      return loaded(
-          JsonDocumentReader.page(in, problems, names), HistoryFormat.JSON_LINES, problems, notes);
+      return loaded(JsonDocumentReader.page(in, problems, names), problems, notes);
     }
     Optional<CsvHeader> table = CsvHeader.find(begin, names);
     HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin);
@@ -163,17 +162,13 @@ public final class HistoryReader {
           case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
           case CSV -> CsvHistoryReader.load(in, table.orElseThrow(), problems, names);
         };
-    return loaded(columns, format, problems, notes);
+    return loaded(columns, problems, notes);
   }
 
   private static LoadedHistory loaded(
-      HistoryAssembler columns,
-      HistoryFormat format,
-      InvalidInputHandler problems,
-      List<String> notes) {
+      HistoryAssembler columns, InvalidInputHandler problems, List<String> notes) {
     return new LoadedHistory(
         HistoryPostProcessor.of(columns, problems, notes),
-        format,
         problems.warnings(),
         problems.skipped(),
         problems.omissions(),

@@ -2,7 +2,6 @@ package minos.history.read;
 
 import java.util.List;
 import minos.history.Columns;
-import minos.history.format.HistoryFormat;
 import minos.history.read.event.MissingEventCounts;
 
 /**
@@ -15,7 +14,6 @@ import minos.history.read.event.MissingEventCounts;
  */
 public record LoadedHistory(
     Columns columns,
-    HistoryFormat format,
     List<String> warnings,
     long skipped,
     MissingEventCounts omissions,

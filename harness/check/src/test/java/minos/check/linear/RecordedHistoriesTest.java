@@ -62,7 +62,7 @@ class RecordedHistoriesTest {
   }
 
   private static Validity judged(Path file, Model<?> model) throws Exception {
-    History history = HistoryReader.read(file).history();
+    History history = HistoryReader.read(file);
     Verdict verdict = Linearizability.ofRecorded(model).check(history, AMPLE);
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(model, AMPLE.limits().memoryBytes());

@@ -11,9 +11,9 @@ import minos.time.WallClock;
 public record SelfReportedClockProbe(NodeControl control, Time time) implements ClockProbe {
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
-    long before = WallClock.system().now().toEpochMilli();
+    long before = WallClock.now().toEpochMilli();
     Clocks first = control.clocks();
-    long offset = first.wallMillis() - (before + WallClock.system().now().toEpochMilli()) / 2;
+    long offset = first.wallMillis() - (before + WallClock.now().toEpochMilli()) / 2;
     if (waitMillis == 0) {
       return new Reading(offset, 1, 0);
     }

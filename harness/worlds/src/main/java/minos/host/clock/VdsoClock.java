@@ -194,6 +194,6 @@ public final class VdsoClock implements NodeClock {
   }
 
   private static long now() {
-    return WallClock.system().now().toEpochMilli();
+    return WallClock.now().toEpochMilli();
   }
 }

@@ -30,7 +30,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
    * @param folder whose server does not run now
    */
   static UnsyncedTails of(Path folder) throws FaultNotInjected {
-    Instant recently = WallClock.system().now().minus(UNSYNCED_MAX);
+    Instant recently = WallClock.now().minus(UNSYNCED_MAX);
     Map<Path, byte[]> files = new TreeMap<>();
     try (Stream<Path> all =
         Files.find(

@@ -257,9 +257,9 @@ public final class RemoteHost implements Host {
     long quickest = Long.MAX_VALUE;
     long offset = 0;
     for (int reading = 0; reading < CLOCK_READINGS; reading++) {
-      long before = WallClock.system().now().toEpochMilli();
+      long before = WallClock.now().toEpochMilli();
       long there = Long.parseLong(output("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
-      long took = WallClock.system().now().toEpochMilli() - before;
+      long took = WallClock.now().toEpochMilli() - before;
       if (took < quickest) {
         quickest = took;
         offset = there - before - took / 2;

@@ -72,7 +72,7 @@ final class RemoteOutput implements AutoCloseable {
   private synchronized void add(byte[] bytes) throws IOException {
     copy.write(bytes);
     size += bytes.length;
-    times.reached(size, WallClock.system().now());
+    times.reached(size, WallClock.now());
     lines.add(bytes);
   }
 

@@ -56,7 +56,7 @@ public final class SupervisedServer implements Saboteur {
       if (node.state() == Node.State.RUNNING) {
         calls.release(); // a held thread cannot be paused
         node.pause();
-        supervisor.stall(FileTime.from(WallClock.system().now().minus(RECENT)));
+        supervisor.stall(FileTime.from(WallClock.now().minus(RECENT)));
         node.resume();
         Polling.pause(STALL);
       }

@@ -38,7 +38,7 @@ public final class MessagingProgramCluster implements Cluster {
     this.dialect = dialect;
     this.words = setup.deployment().program();
     this.log = new MessageLog(folder);
-    log.began(time.nanos(), WallClock.system().now());
+    log.began(time.nanos(), WallClock.now());
     this.post =
         new MessageNetwork(time, setup.nodes(), setup.deployment().latency(), setup.seed(), log);
     this.programs =

@@ -26,7 +26,7 @@ final class RelayedMessageLog implements AutoCloseable {
     this.log = log;
     this.time = time;
     this.nodes = nodes;
-    log.began(time.nanos(), WallClock.system().now());
+    log.began(time.nanos(), WallClock.now());
   }
 
   /**

@@ -123,7 +123,7 @@ class VdsoClockTest {
   private static List<Double> secondsAhead(Process server) throws IOException {
     server.outputWriter().append('\n').flush();
     String line = server.inputReader().readLine();
-    long now = WallClock.system().now().getEpochSecond();
+    long now = WallClock.now().getEpochSecond();
     return Stream.of(line.split(" ")).map(seconds -> Double.parseDouble(seconds) - now).toList();
   }
 

@@ -44,7 +44,7 @@ final class RequestProbe {
   private int leader;
 
   /** New in each probe, since the cluster may have the data of an earlier one. */
-  private long key = WallClock.system().now().getEpochSecond() * 100;
+  private long key = WallClock.now().getEpochSecond() * 100;
 
   /**
    * @param ports for clients, of all servers

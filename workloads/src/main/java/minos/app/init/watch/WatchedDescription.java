@@ -103,7 +103,7 @@ public final class WatchedDescription {
                 CurlCommand.of("--read", examples.getLast()));
     try (WatchedCluster cluster = new WatchedCluster();
         RequestSender sender = new RequestSender(project, Optional.empty())) {
-      Instant began = WallClock.system().now();
+      Instant began = WallClock.now();
       for (String command : starts) {
         progress.accept("running " + command);
         cluster.start(command, project);
@@ -123,7 +123,7 @@ public final class WatchedDescription {
               : requests.getFirst().port();
       WatchedDescription description = new WatchedDescription(project, all, port);
       DescriptionText clients = new DescriptionText();
-      Instant firstWrite = requests.isEmpty() ? began : WallClock.system().now();
+      Instant firstWrite = requests.isEmpty() ? began : WallClock.now();
       if (!requests.isEmpty()) {
         new RequestProbe(
                 sender, description.numbers(CLIENT), requests.getFirst(), requests.getLast())
