@@ -8,6 +8,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.history.Op;
+import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.RunAbortedException;
@@ -39,9 +40,7 @@ public final class SimulationTracer {
     List<Traced> events = new ArrayList<>();
     try {
       SimulatedRun.perform(
-          test,
-          workload,
-          system,
+          new RunnableTest(test, workload, system),
           this::compare,
           event -> {
             if (window.keeps(event)) {

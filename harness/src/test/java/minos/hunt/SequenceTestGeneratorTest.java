@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import minos.cluster.Capability;
-import minos.fault.schedule.SchedulePattern;
+import minos.fault.schedule.KnownSequences;
 import minos.report.run.SampleReports;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -33,7 +33,7 @@ class SequenceTestGeneratorTest {
     Set<String> seen =
         MANY.stream().flatMap(test -> test.faults().names().stream()).collect(Collectors.toSet());
 
-    SchedulePattern.knownSequences()
+    KnownSequences.names()
         .forEach(sequence -> assertTrue(seen.containsAll(sequence), sequence + " in " + seen));
   }
 

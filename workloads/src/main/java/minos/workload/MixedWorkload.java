@@ -2,7 +2,6 @@ package minos.workload;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -18,6 +17,7 @@ import minos.history.Columns;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.Workload;
+import minos.run.Workload.Options;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,46 +27,39 @@ import org.jspecify.annotations.Nullable;
  * <p>The number of an object, modulo the number of kinds, tells its kind. Stored histories depend
  * on that, so the list of kinds must not change.
  */
-public final class MixedWorkload implements Workload {
+public final class MixedWorkload {
   private static final List<Workload> KINDS =
       List.of(
           ObjectWorkloads.CAS_REGISTER,
           ObjectWorkloads.LIST_APPEND,
-          new QueueWorkload(),
+          QueueWorkload.QUEUES,
           ObjectWorkloads.COUNTER);
 
   /** The kinds whose objects some clients only read. */
   private static final List<Integer> ONLY_READ = List.of(0, 3);
 
-  @Override
-  public String name() {
-    return "mixed";
-  }
+  public static final Workload MIXED =
+      new DeclaredWorkload(
+              "mixed",
+              "registers, lists, queues and counters in the same run",
+              MixedWorkload::generator,
+              MixedWorkload::finalGenerator,
+              MixedWorkload::checker)
+          .withSettings(ObjectWorkloads.CAS_REGISTER.settings());
 
-  @Override
-  public String summary() {
-    return "registers, lists, queues and counters in the same run";
-  }
+  private MixedWorkload() {}
 
-  @Override
-  public Map<String, String> settings() {
-    return ObjectWorkloads.CAS_REGISTER.settings();
-  }
-
-  @Override
-  public Generator generator(Options options) {
+  private static Generator generator(Options options) {
     List<Generator> parts = ofEachKind(options, Workload::generator, Renumbered::new);
     return new AnyOf(new Seed(options.seed()).child("kind"), options.concurrency(), parts);
   }
 
-  @Override
-  public Generator finalGenerator(Options options) {
+  private static Generator finalGenerator(Options options) {
     List<Generator> parts = ofEachKind(options, Workload::finalGenerator, Renumbered::new);
     return Generators.sequence(parts.toArray(Generator[]::new));
   }
 
-  @Override
-  public Checker checker(Options options) {
+  private static Checker checker(Options options) {
     return new ComposedChecker(
         "linearizable", ofEachKind(options, Workload::checker, OneKind::new));
   }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import minos.check.Checker;
 import minos.check.linear.Linearizability;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -14,6 +13,7 @@ import minos.generate.Seed;
 import minos.model.FifoQueue;
 import minos.run.RunChecker;
 import minos.run.Workload;
+import minos.run.Workload.Options;
 import minos.run.WorkloadSettings;
 
 /**
@@ -23,7 +23,7 @@ import minos.run.WorkloadSettings;
  * <p>Phases with more enqueues and phases with more dequeues alternate, so that queues are
  * sometimes long and sometimes empty. At the end, all queues are drained.
  */
-public final class QueueWorkload implements Workload {
+public final class QueueWorkload {
   private static final Map<String, Object> QUEUE = Map.of("object", "queue");
 
   /** Number of operations in one phase. */
@@ -44,32 +44,27 @@ public final class QueueWorkload implements Workload {
    */
   private static final Duration REDELIVERY = Duration.ofSeconds(5);
 
-  @Override
-  public String name() {
-    return "queue";
-  }
+  public static final Workload QUEUES =
+      new DeclaredWorkload(
+              "queue",
+              "enqueues and dequeues of a few FIFO queues",
+              QueueWorkload::generator,
+              QueueWorkload::finalGenerator,
+              options -> new Linearizability(new FifoQueue()))
+          .withSettings(
+              Map.of(
+                  WorkloadSettings.PIPELINE,
+                  SharedSettings.PIPELINE_MEANING,
+                  WorkloadSettings.SURGE,
+                  SharedSettings.SURGE_MEANING));
 
-  @Override
-  public String summary() {
-    return "enqueues and dequeues of a few FIFO queues";
-  }
+  private QueueWorkload() {}
 
-  @Override
-  public Map<String, String> settings() {
-    return Map.of(
-        WorkloadSettings.PIPELINE,
-        SharedSettings.PIPELINE_MEANING,
-        WorkloadSettings.SURGE,
-        SharedSettings.SURGE_MEANING);
-  }
-
-  @Override
-  public Generator generator(Options options) {
+  private static Generator generator(Options options) {
     return new Operations(new Seed(options.seed()), options.keys(), 0, false);
   }
 
-  @Override
-  public Generator finalGenerator(Options options) {
+  private static Generator finalGenerator(Options options) {
     List<Invocation> drain =
         LongStream.range(0, options.keys())
             .mapToObj(QueueWorkload::dequeue)
@@ -79,11 +74,6 @@ public final class QueueWorkload implements Workload {
     return options.settings().text(RunChecker.SETTING).isEmpty()
         ? once
         : Generators.sequence(once, Generators.delay(REDELIVERY.toNanos(), once));
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new FifoQueue());
   }
 
   private static Invocation dequeue(long key) {

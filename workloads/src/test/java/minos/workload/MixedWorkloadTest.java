@@ -70,7 +70,7 @@ class MixedWorkloadTest {
   void uses_one_object_of_each_kind_during_a_surge_and_all_of_them_afterwards() {
     WorkloadSettings settings = new WorkloadSettings(Map.of("reads-after-write", "2"));
     Generator surging =
-        new MixedWorkload()
+        MixedWorkload.MIXED
             .generator(new ClientPlan("mixed", 10, 100, 12).with(settings).options(1))
             .surge(10);
 
@@ -119,7 +119,7 @@ class MixedWorkloadTest {
                 new FaultSelection(faults, Optional.empty(), FaultTiming.DEFAULT),
                 LOAD,
                 1),
-            new MixedWorkload(),
+            MixedWorkload.MIXED,
             new RaftKv())
         .history();
   }

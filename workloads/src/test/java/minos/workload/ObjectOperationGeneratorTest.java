@@ -110,7 +110,7 @@ class ObjectOperationGeneratorTest {
   @Test
   void drains_every_queue_at_the_end() {
     List<Invocation> last =
-        GeneratedOps.first(1_000, 1, new QueueWorkload().finalGenerator(OPTIONS));
+        GeneratedOps.first(1_000, 1, QueueWorkload.QUEUES.finalGenerator(OPTIONS));
 
     assertEquals(120, last.size());
     assertTrue(last.stream().allMatch(each -> each.f().equals("dequeue")));

@@ -99,7 +99,7 @@ record RepeatabilityCheck(RunnableTest run) {
 
   private void perform(Consumer<Op> history, Consumer<Traced> viewer) {
     try {
-      SimulatedRun.perform(run.test(), run.workload(), run.system(), history, viewer);
+      SimulatedRun.perform(run, history, viewer);
     } catch (ClusterFailed | RuntimeException e) {
       // The history ends here; if that of the other run does not, they differ.
     }

@@ -9,6 +9,7 @@ import minos.cluster.Capability;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.KnownSequences;
 import minos.fault.schedule.SchedulePattern;
 import minos.generate.Seed;
 import minos.run.ClientPlan;
@@ -85,7 +86,7 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
   Test knownSequences() {
     Seed seed = new Seed(pattern.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
-    List<List<NamedFaults>> possible = possible(SchedulePattern.knownSequences().stream(), nodes);
+    List<List<NamedFaults>> possible = possible(KnownSequences.names().stream(), nodes);
     return test(seed, nodes, seed.child("unusual").below(UNUSUAL_ONE_IN) == 0)
         .with(
             SwarmTestGenerator.faultPlan(

@@ -2,6 +2,7 @@ package minos.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -184,8 +185,8 @@ public record RunFolder(Path path) {
 
   /** Reads a history that Minos has written. */
   public static History readHistory(Path file) throws FileAccessException {
-    try {
-      return HistoryReader.readOwn(file).history();
+    try (InputStream in = Files.newInputStream(file)) {
+      return HistoryReader.readOwn(in, file.toString()).history();
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
     } catch (MalformedHistoryException e) {

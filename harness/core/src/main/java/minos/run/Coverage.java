@@ -57,20 +57,17 @@ public record Coverage(
       List<String> names,
       Map<String, Successes> successes,
       OptionalInt leaderChanges,
-      ReadBack readBack) {
+      ReadBack readBack,
+      Depth depth) {
     Map<String, Successes> nodes = new LinkedHashMap<>();
     if (names.stream().anyMatch(successes::containsKey)) {
       names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
-    return new Coverage(nodes, total, leaderChanges, readBack, Depth.NONE, List.of());
+    return new Coverage(nodes, total, leaderChanges, readBack, depth, List.of());
   }
 
   public Coverage with(List<NotTested> entries) {
     return new Coverage(nodes, total, leaderChanges, readBack, depth, entries);
-  }
-
-  public Coverage with(Depth reached) {
-    return new Coverage(nodes, total, leaderChanges, readBack, reached, notTested);
   }
 }

@@ -116,7 +116,9 @@ public record OptionType<T>(
 
   private static SchedulePattern schedule(String text) {
     List<String> known = Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
-    return SchedulePattern.byLabel(text)
+    return Stream.of(SchedulePattern.values())
+        .filter(pattern -> pattern.label().equals(text))
+        .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(ClosestMatch.unknownMessage("schedule", text, known)));
   }
@@ -151,7 +153,7 @@ public record OptionType<T>(
     return pairs;
   }
 
-  private static String pairsText(Map<String, ?> values) {
+  static String pairsText(Map<String, ?> values) {
     return values.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));

@@ -10,16 +10,12 @@ import java.util.List;
  * @param op for a client's operation; longer than the client's own timeout
  * @param faultCall for a fault to be applied or healed
  * @param recovery for every final read to succeed, after all faults are healed
- * @param recoveryWhenStopped the same if the user has stopped the run
  * @param promisesRecovery whether the user promised that the store recovers within that limit, so
  *     that it fails otherwise
  */
 public record RunTimeouts(
-    Duration op,
-    Duration faultCall,
-    Duration recovery,
-    Duration recoveryWhenStopped,
-    boolean promisesRecovery) {
+    Duration op, Duration faultCall, Duration recovery, boolean promisesRecovery) {
+
   /**
    * A store with slow elections gets at least the time of this many takeovers to recover, unless
    * the user has set a limit.
@@ -27,12 +23,7 @@ public record RunTimeouts(
   private static final int TAKEOVERS = 3;
 
   public static final RunTimeouts DEFAULT =
-      new RunTimeouts(
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(60),
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(5),
-          false);
+      new RunTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(30), false);
 
   /**
    * A copy for clients that give up after this time, but may need twice as long if they connect
@@ -43,13 +34,12 @@ public record RunTimeouts(
         Collections.max(List.of(op, timeout.multipliedBy(2))),
         faultCall,
         recovery,
-        recoveryWhenStopped,
         promisesRecovery);
   }
 
   /** A copy in which the store must recover within this time. */
   public RunTimeouts promising(Duration promised) {
-    return new RunTimeouts(op, faultCall, promised, recoveryWhenStopped, true);
+    return new RunTimeouts(op, faultCall, promised, true);
   }
 
   /**

@@ -197,12 +197,8 @@ public record WorkloadSettings(Map<String, String> values) {
 
   /** The settings in the form that users write: {@code a=1,b=2}. */
   public String label() {
-    return String.join(
-        ",",
-        new TreeMap<>(values)
-            .entrySet().stream()
-                .filter(each -> !each.getKey().equals(USUAL_READS_PER_NODE))
-                .map(each -> each.getKey() + "=" + each.getValue())
-                .toList());
+    Map<String, String> shown = new TreeMap<>(values);
+    shown.remove(USUAL_READS_PER_NODE);
+    return OptionType.pairsText(shown);
   }
 }

@@ -265,7 +265,7 @@ public final class ReplayCommand implements Callable<Integer> {
    */
   private Test inOtherWorld(RecordedRun run, World chosen) throws BadArguments {
     List<FaultScript.Entry> faults =
-        run.faults().stream().map(entry -> entry.byRole().slower(slower)).toList();
+        run.faults().stream().map(entry -> entry.byRole().shifted(at -> slower * at)).toList();
     Test test = run.info().test();
     Deployment there =
         test.deployment()

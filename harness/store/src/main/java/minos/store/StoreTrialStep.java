@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.store.client.RunKeys;
 import minos.store.description.StoreWorkloads;
@@ -49,15 +50,8 @@ record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
   }
 
   private static Op op(String object, String f, long key, @Nullable Object value) {
-    return new Op(
-        0,
-        0,
-        0,
-        Op.Type.INVOKE,
-        f,
-        f.equals("txn") ? null : key,
-        value,
-        object.isEmpty() ? Map.of() : Map.of("object", object));
+    Map<String, Object> extra = object.isEmpty() ? Map.of() : Map.of("object", object);
+    return new Invocation(f, f.equals("txn") ? null : key, value, extra).op(0, 0, 0);
   }
 
   /**

@@ -20,6 +20,7 @@ import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultScript.Entry;
 import minos.fault.schedule.FaultTiming;
+import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.ClientPlan;
@@ -74,15 +75,8 @@ final class CourseTestBuilder {
       long key = chance.child("key").below(keys);
       boolean reads = !written.add(key) && chance.child("mix").uniform() < asked.mix();
       load.add(
-          new Op(
-              request,
-              nanos(asked.startWait() + request * each),
-              request % CLIENTS,
-              Op.Type.INVOKE,
-              reads ? "read" : "write",
-              key,
-              reads ? null : (Long) (request + 1L),
-              Map.of()));
+          new Invocation(reads ? "read" : "write", key, reads ? null : (Long) (request + 1L))
+              .op(request, nanos(asked.startWait() + request * each), request % CLIENTS));
       chance = chance.next();
     }
     // Keeps the test running until its end; like the final reads, it does not count.

@@ -107,7 +107,7 @@ class EtcdOperationTranslatorTest {
   }
 
   private static Completion answered(EtcdOperationTranslator call, String answer, int status) {
-    return call.completion(status, json(answer), "n1");
+    return call.completion(new EtcdGateway.Answer(status, json(answer)), "n1");
   }
 
   private static Completion ok(@Nullable Object value) {

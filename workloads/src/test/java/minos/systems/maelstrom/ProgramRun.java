@@ -69,7 +69,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         1,
         "none",
         1,
-        new RunTimeouts(patience, patience, patience, patience, false));
+        new RunTimeouts(patience, patience, patience, false));
   }
 
   private static ProgramRun of(

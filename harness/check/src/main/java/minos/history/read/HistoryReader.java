@@ -48,14 +48,9 @@ public final class HistoryReader {
    */
   public record Reading(History history, List<String> warnings) {}
 
-  /** Reads JSON lines that Minos wrote: converts no value. */
-  public static Reading readOwn(Path file) throws IOException, MalformedHistoryException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return readOwn(in, file.toString());
-    }
-  }
-
   /**
+   * Reads JSON lines that Minos wrote: converts no value.
+   *
    * @param name for messages
    */
   public static Reading readOwn(InputStream in, String name)

@@ -290,7 +290,7 @@ class JsonLinesTest {
       writer.append(second);
     }
 
-    assertEquals(List.of(first, second), HistoryReader.readOwn(file).history().ops());
+    assertEquals(List.of(first, second), read(Files.readString(file)).history().ops());
   }
 
   @Test

@@ -146,7 +146,7 @@ final class DenseRound {
                   ? steps.inject(
                       type,
                       new DenseStep.Inject(
-                          (now, election) -> targets.at(now, own).delayed(type, election)))
+                          (now, election) -> targets.at(now, own).delayed(type, election), true))
                   : steps.inject(type, DenseTargets::any));
         });
   }

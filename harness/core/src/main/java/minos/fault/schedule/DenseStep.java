@@ -29,11 +29,7 @@ sealed interface DenseStep {
    *     nanoseconds
    * @param awaited whether the next step waits until the fault has taken effect
    */
-  record Inject(BiFunction<StoreView, Long, Fault> fault, boolean awaited) implements DenseStep {
-    Inject(BiFunction<StoreView, Long, Fault> fault) {
-      this(fault, true);
-    }
-  }
+  record Inject(BiFunction<StoreView, Long, Fault> fault, boolean awaited) implements DenseStep {}
 
   record Sleep(long nanos) implements DenseStep {}
 

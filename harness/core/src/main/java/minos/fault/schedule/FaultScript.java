@@ -118,11 +118,6 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       return new Entry(fault, from, to, trigger, leader);
     }
 
-    /** A copy in which the fault begins later and lasts longer, by this factor. */
-    public Entry slower(int times) {
-      return shifted(time -> times * time);
-    }
-
     /** A copy whose times are changed by a function. */
     public Entry shifted(LongUnaryOperator time) {
       return during(time.applyAsLong(begin), end.stream().map(time).findFirst());

@@ -18,7 +18,7 @@ import minos.generate.Seed;
  * @param sequences at least one
  * @param needed how many of them come to every selected fault that any of them has
  */
-record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
+public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
 
   /** Two majorities of fewer nodes are the same nodes. */
@@ -81,7 +81,7 @@ record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
   }
 
   /** The names of the faults of each sequence. */
-  static List<List<String>> names() {
+  public static List<List<String>> names() {
     return ALL.stream().map(Sequence::faults).toList();
   }
 

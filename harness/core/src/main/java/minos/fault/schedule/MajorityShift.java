@@ -56,7 +56,7 @@ record MajorityShift(Optional<Fault> during, Fault atChange) {
     return fault.scope() == AutomaticTargetNodes.ONE ? Fault.on(fault.type(), nodes) : fault;
   }
 
-  private static Fault isolation(List<String> nodes) {
+  static Fault isolation(List<String> nodes) {
     return new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes));
   }
 }

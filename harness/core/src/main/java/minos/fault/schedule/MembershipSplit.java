@@ -10,7 +10,6 @@ import minos.fault.FaultValue;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;
-import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**
@@ -61,10 +60,7 @@ final class MembershipSplit {
                 new FaultAction.Inject(
                     Fault.on(BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voters, nodes.size()))),
                 false),
-            Step.inject(
-                split,
-                new Fault.Partition(
-                    BuiltInFaultType.PARTITION, new ExplicitTargetNodes(order.subList(0, first)))),
+            Step.inject(split, MajorityShift.isolation(order.subList(0, first))),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),
             Step.heal(end, Fault.Family.MEMBERS));

@@ -45,7 +45,8 @@ final class RoundSteps {
   DenseStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
     Seed own = draw();
     return inject(
-        type, new DenseStep.Inject((now, election) -> target.apply(targets.at(now, own), type)));
+        type,
+        new DenseStep.Inject((now, election) -> target.apply(targets.at(now, own), type), true));
   }
 
   DenseStep inject(FaultType type, DenseStep.Inject step) {

@@ -2,7 +2,6 @@ package minos.fault.schedule;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -71,16 +70,6 @@ public enum SchedulePattern {
   /** The name of the pattern in the form that users write. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** The pattern with that label. */
-  public static Optional<SchedulePattern> byLabel(String label) {
-    return Arrays.stream(values()).filter(pattern -> pattern.label().equals(label)).findAny();
-  }
-
-  /** The names of the faults of each known sequence. */
-  public static List<List<String>> knownSequences() {
-    return KnownSequences.names();
   }
 
   /** The faults that the pattern chooses itself; empty if the user selects them. */

@@ -33,6 +33,9 @@ public final class Runner {
   /** How much longer than planned a run may take until each selected fault has had its turn. */
   private static final long EXTRA_NANOS_MAX = 60_000_000_000L;
 
+  /** The time limit of the final reads if the user has stopped the run. */
+  private static final long STOPPED_RECOVERY_NANOS = 5_000_000_000L;
+
   private final RunPlan plan;
   private final Time time;
   private final Cluster cluster;
@@ -304,8 +307,7 @@ public final class Runner {
       return;
     }
     if (stopAsked) {
-      finalReads.ifPresent(
-          reads -> reads.finishWithin(plan.limits().recoveryWhenStopped().toNanos()));
+      finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_RECOVERY_NANOS));
     }
     if (ticks.beginsSecond(recorder.nanos())) {
       completedInLastSecond = recorder.ended() - completedBeforeLastSecond;
@@ -333,9 +335,9 @@ public final class Runner {
   private RunResult result() {
     FinalReadRunner reads = finalReads.orElseThrow();
     List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
+    Coverage.ReadBack readBack = recorder.changed().count(asked);
     Coverage coverage =
-        Coverage.of(nodes, recorder.successes(), leaders.changes(), recorder.changed().count(asked))
-            .with(deep.depth());
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), readBack, deep.depth());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()

@@ -30,7 +30,7 @@ public record SimulatedRun(List<Op> history, RunResult result) {
       Test test, Workload workload, SystemUnderTest system, Consumer<Traced> viewer)
       throws ClusterFailed {
     List<Op> history = new ArrayList<>();
-    RunResult result = perform(test, workload, system, history::add, viewer);
+    RunResult result = perform(new RunnableTest(test, workload, system), history::add, viewer);
     return new SimulatedRun(history, result);
   }
 
@@ -40,16 +40,10 @@ public record SimulatedRun(List<Op> history, RunResult result) {
    * @param sink receives each line of the history; may end the run with a {@link
    *     RunAbortedException}
    */
-  public static RunResult perform(
-      Test test,
-      Workload workload,
-      SystemUnderTest system,
-      Consumer<Op> sink,
-      Consumer<Traced> viewer)
+  public static RunResult perform(RunnableTest run, Consumer<Op> sink, Consumer<Traced> viewer)
       throws ClusterFailed {
-    RunnableTest run = new RunnableTest(test, workload, system);
     Time time = run.newTime();
-    try (Cluster cluster = system.start(run.setup(test.name(), false, false), time)) {
+    try (Cluster cluster = run.system().start(run.setup(run.test().name(), false, false), time)) {
       cluster.trace(viewer);
       return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
     }

@@ -47,7 +47,7 @@ class KnownSequencesTest {
 
   @Test
   void comes_to_every_sequence_of_the_selected_faults() {
-    for (List<String> sequence : SchedulePattern.knownSequences()) {
+    for (List<String> sequence : KnownSequences.names()) {
       List<NamedFaults> selected = NamedFaults.of(sequence, FIVE);
 
       Set<Fault> begun = new HashSet<>(faults(selected, new Seed(2)));

@@ -1,7 +1,6 @@
 package minos.store.client;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
@@ -62,7 +61,7 @@ public final class ExternalProgramClient implements Client {
     // A read without an answer changed nothing, whatever became of it.
     Op.Type type = StoreOperations.changes(StoreOperations.name(op)) ? result.type() : Op.Type.FAIL;
     String error = result.error().isEmpty() ? "no reason given" : result.error();
-    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", error, "node", node)));
+    return StoreOperations.ended(type, op, error, node);
   }
 
   /** Returns the program to the pool once it has answered the requests of all processes. */

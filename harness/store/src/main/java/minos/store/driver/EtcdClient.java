@@ -71,7 +71,7 @@ final class EtcdClient implements Client {
       EtcdOperationTranslator call, String node, Attempt<EtcdGateway.Answer> attempt) {
     return switch (attempt) {
       case Attempt.Succeeded<EtcdGateway.Answer>(EtcdGateway.Answer answer) ->
-          call.completion(answer.status(), answer.body(), node);
+          call.completion(answer, node);
       case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
           call.unsent(String.valueOf(unsent.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException large) ->

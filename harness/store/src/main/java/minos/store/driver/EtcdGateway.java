@@ -39,8 +39,10 @@ final class EtcdGateway implements AutoCloseable {
    * @param body missing if it is no JSON
    */
   record Answer(int status, JsonNode body) {
+    /** Version 3.6 gives the reason only as {@code message}. */
     String error() {
-      return EtcdOperationTranslator.error(status, body);
+      String why = body.path("error").asText(body.path("message").asText("no reason"));
+      return "HTTP " + status + ": " + why;
     }
   }
 

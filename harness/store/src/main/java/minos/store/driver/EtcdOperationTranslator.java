@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.OperationArguments;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
+import minos.store.request.StoreOperations;
 import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
@@ -145,9 +145,10 @@ record EtcdOperationTranslator(
   /**
    * Returns the outcome that a response shows. After an error, the outcome of a change is unknown.
    */
-  Completion completion(int status, JsonNode body, String node) {
-    if (status != OK || body.has("error")) {
-      return doubtful(error(status, body), node);
+  Completion completion(EtcdGateway.Answer answer, String node) {
+    JsonNode body = answer.body();
+    if (answer.status() != OK || body.has("error")) {
+      return doubtful(answer.error(), node);
     }
     if (!body.isObject()) {
       return unreadable("HTTP 200, but no JSON object", node);
@@ -155,19 +156,11 @@ record EtcdOperationTranslator(
     try {
       Object result = read.apply(body);
       return DIFFERED.equals(result)
-          ? ended(Op.Type.FAIL, "value differed", node)
+          ? StoreOperations.ended(Op.Type.FAIL, op, "value differed", node)
           : new Completion(Op.Type.OK, result, Map.of("node", node));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       return unreadable("HTTP 200 with a key or value that no client wrote: " + body, node);
     }
-  }
-
-  /** Version 3.6 gives the reason only as {@code message}. */
-  static String error(int status, JsonNode body) {
-    return "HTTP "
-        + status
-        + ": "
-        + body.path("error").asText(body.path("message").asText("no reason"));
   }
 
   /**
@@ -175,7 +168,7 @@ record EtcdOperationTranslator(
    * have taken effect.
    */
   Completion doubtful(String why, String node) {
-    return ended(mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, why, node);
+    return StoreOperations.ended(mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }
 
   Completion unreadable(String why, String node) {
@@ -184,10 +177,6 @@ record EtcdOperationTranslator(
 
   /** Returns the outcome of an operation whose request was never sent. */
   Completion unsent(String why, String node) {
-    return ended(Op.Type.FAIL, why, node);
-  }
-
-  private Completion ended(Op.Type type, String why, String node) {
-    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
+    return StoreOperations.ended(Op.Type.FAIL, op, why, node);
   }
 }

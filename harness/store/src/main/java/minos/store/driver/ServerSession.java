@@ -2,11 +2,11 @@ package minos.store.driver;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import minos.cluster.Client.Completion;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
+import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,9 +87,7 @@ final class ServerSession {
             ? String.valueOf(why.getMessage())
             : why.toString();
     String error = words.lines().findFirst().orElse("");
-    Completion completion =
-        new Completion(
-            type, op.value(), new TreeMap<>(Map.of("error", error, "node", server.node())));
+    Completion completion = StoreOperations.ended(type, op, error, server.node());
     return why instanceof UnreadableAnswerException
         ? UnreadableAnswerException.mark(completion)
         : completion;

@@ -1,6 +1,7 @@
 package minos.store.request;
 
 import java.util.Map;
+import minos.generate.Generator.Invocation;
 import minos.history.Op;
 
 /**
@@ -38,14 +39,7 @@ public final class ReaderPositions {
   }
 
   private static Op like(Op cause, String f, Object value) {
-    return new Op(
-        cause.index(),
-        cause.time(),
-        cause.process(),
-        Op.Type.INVOKE,
-        f,
-        null,
-        value,
-        cause.extra());
+    return new Invocation(f, null, value, cause.extra())
+        .op(cause.index(), cause.time(), cause.process());
   }
 }

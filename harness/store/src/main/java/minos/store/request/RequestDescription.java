@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
 import minos.cluster.UnreadableAnswerException;
@@ -74,7 +73,7 @@ public record RequestDescription(
    */
   public Completion completion(Op op, RequestResult said, String node) {
     return switch (said) {
-      case RequestResult.NotSent(String why) -> ended(Op.Type.FAIL, op, why, node);
+      case RequestResult.NotSent(String why) -> StoreOperations.ended(Op.Type.FAIL, op, why, node);
       case RequestResult.NoAnswer(String why) -> doubtful(op, why, node);
       case RequestResult.TooLarge(String why) ->
           UnreadableAnswerException.mark(doubtful(op, why, node));
@@ -87,10 +86,10 @@ public record RequestDescription(
       // Nothing to read or delete is a success; all other operations had nothing to change.
       return returnsValue || op.f().equals("delete")
           ? new Completion(Op.Type.OK, null, Map.of("node", node))
-          : ended(Op.Type.FAIL, op, answer.toString(), node);
+          : StoreOperations.ended(Op.Type.FAIL, op, answer.toString(), node);
     }
     if (anyFits(fail, answer)) {
-      return ended(Op.Type.FAIL, op, answer.toString(), node);
+      return StoreOperations.ended(Op.Type.FAIL, op, answer.toString(), node);
     }
     if (!isOk(answer)) {
       return doubtful(op, answer.toString(), node);
@@ -242,10 +241,6 @@ public record RequestDescription(
   }
 
   private Completion doubtful(Op op, String why, String node) {
-    return ended(changes ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
-  }
-
-  private static Completion ended(Op.Type type, Op op, String why, String node) {
-    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
+    return StoreOperations.ended(changes ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }
 }

@@ -1,8 +1,11 @@
 package minos.store.request;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import minos.cluster.Client;
+import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.run.OperationEffect;
 
@@ -135,5 +138,10 @@ public final class StoreOperations {
       case "txn" -> List.of("value");
       default -> List.of("key", "value");
     };
+  }
+
+  /** The outcome of an operation that has failed or is in doubt. */
+  public static Completion ended(Op.Type type, Op op, String why, String node) {
+    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
   }
 }
