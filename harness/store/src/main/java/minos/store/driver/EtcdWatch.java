@@ -94,6 +94,8 @@ final class EtcdWatch implements AutoCloseable {
   }
 
   private void read() {
+    // A notice for the whole stream may come before this watch is created, and does not cover it.
+    boolean isCreated = false;
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -107,7 +109,9 @@ final class EtcdWatch implements AutoCloseable {
         }
         if (result.has("events")) {
           responses.add(result.get("events").valueStream().<List<?>>map(this::change).toList());
-        } else if (!result.path("created").asBoolean()) {
+        } else if (result.path("created").asBoolean()) {
+          isCreated = true;
+        } else if (isCreated) {
           responses.add(List.of(List.of(result.path("header").path("revision").asLong())));
         }
       }
