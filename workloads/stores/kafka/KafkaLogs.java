@@ -1,6 +1,5 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -9,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,9 +21,8 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 
 /**
- * A client program for the workloads {@code kafka} and {@code kafka-txn}: {@code KafkaLogs BROKERS
- * ACKS}, or {@code KafkaLogs BROKERS create}. A log consists of the records with one key in a
- * partition.
+ * A client program for the workload {@code kafka}: {@code KafkaLogs BROKERS ACKS}, or {@code
+ * KafkaLogs BROKERS create}. A log consists of the records with one key in a partition.
  */
 public final class KafkaLogs {
   private static final String TOPIC = "minos";
@@ -36,27 +33,13 @@ public final class KafkaLogs {
   private final KafkaProducer<Long, Long> producer;
   private final KafkaConsumer<Long, Long> consumer;
 
-  /** Sees where a partition ends, also behind a transaction that is still open. */
-  private final KafkaConsumer<Long, Long> uncommitted;
-
-  private final Map<String, Object> ofTransactions = new HashMap<>();
-
-  /** Null before the first transaction, and after one whose outcome is unknown. */
-  private KafkaProducer<Long, Long> transactional;
-
   private KafkaLogs(String brokers, String acks) {
     Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", brokers, "acks", acks));
     settings.putAll(Map.of("enable.idempotence", false, "retries", 0, "linger.ms", 0));
     settings.putAll(Map.of("max.block.ms", 1000, "fetch.max.wait.ms", 10));
     settings.putAll(Map.of("request.timeout.ms", 1500, "delivery.timeout.ms", 1500));
     producer = new KafkaProducer<>(settings, new LongSerializer(), new LongSerializer());
-    uncommitted = new KafkaConsumer<>(settings, new LongDeserializer(), new LongDeserializer());
-    settings.put("isolation.level", "read_committed");
     consumer = new KafkaConsumer<>(settings, new LongDeserializer(), new LongDeserializer());
-    ofTransactions.putAll(settings);
-    ofTransactions.putAll(Map.of("acks", "all", "enable.idempotence", true, "retries", 100));
-    ofTransactions.put("transactional.id", UUID.randomUUID().toString());
-    ofTransactions.put("transaction.timeout.ms", 3000);
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -79,51 +62,17 @@ public final class KafkaLogs {
     ObjectNode result = JSON.createObjectNode().put("id", request.get("id").asLong());
     JsonNode value = request.get("value");
     try {
-      result.put("type", "ok");
-      return switch (request.get("f").asText()) {
-        case "send" -> result.put("value", send(producer, value));
-        case "send-commit" -> result.set("value", transaction(value, true));
-        case "send-abort" -> {
-          transaction(value, false);
-          yield result;
-        }
-        default -> result.set("value", poll(value));
-      };
+      return request.get("f").asText().equals("send")
+          ? result.put("type", "ok").put("value", send(value.get(0).asLong(), value.get(1).asLong()))
+          : result.put("type", "ok").set("value", poll(value));
     } catch (Exception e) {
       return result.put("type", "info").put("error", e.toString());
     }
   }
 
-  private JsonNode transaction(JsonNode sends, boolean commits) throws Exception {
-    try {
-      if (transactional == null) {
-        transactional =
-            new KafkaProducer<>(ofTransactions, new LongSerializer(), new LongSerializer());
-        transactional.initTransactions();
-      }
-      transactional.beginTransaction();
-      ArrayNode offsets = JSON.createArrayNode();
-      for (JsonNode send : sends) {
-        offsets.add(send(transactional, send));
-      }
-      if (commits) {
-        transactional.commitTransaction();
-      } else {
-        transactional.abortTransaction();
-      }
-      return offsets;
-    } catch (Exception e) {
-      // The next producer with the same id ends this transaction.
-      transactional.close(Duration.ZERO);
-      transactional = null;
-      throw e;
-    }
-  }
-
-  private static long send(KafkaProducer<Long, Long> sender, JsonNode send) throws Exception {
-    long log = send.get(0).asLong();
-    return sender
-        .send(new ProducerRecord<>(TOPIC, partition(log).partition(), log, send.get(1).asLong()))
+  private long send(long log, long message) throws Exception {
+    return producer
+        .send(new ProducerRecord<>(TOPIC, partition(log).partition(), log, message))
         .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
         .offset();
   }
@@ -136,7 +85,7 @@ public final class KafkaLogs {
     }
     long deadline = System.nanoTime() + LIMIT.toNanos();
     consumer.assign(from.keySet());
-    Map<TopicPartition, Long> ends = uncommitted.endOffsets(from.keySet(), LIMIT);
+    Map<TopicPartition, Long> ends = consumer.endOffsets(from.keySet(), LIMIT);
     from.forEach((partition, offset) -> consumer.seek(partition, Math.min(offset, ends.get(partition))));
     ObjectNode messages = JSON.createObjectNode();
     while (ends.keySet().stream().anyMatch(it -> consumer.position(it, LIMIT) < ends.get(it))) {

@@ -38,13 +38,11 @@ roles:
         replica.lag.time.max.ms=5000
         log.cleaner.dedupe.buffer.size=2097152
         log.roll.ms=5000
-        transaction.state.log.num.partitions=3
-        transaction.abort.timed.out.transaction.cleanup.interval.ms=1000
     ports: [client]
 clients: broker
 setup:
   - {command: "java -cp 'lib:lib/*' KafkaLogs {client.all} create", within: 60s}
 takeover: 20s
 client: java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "lib:lib/*" KafkaLogs {client.all} {var.acks}
-operations: [send, send-commit, send-abort, poll]
+operations: [send, poll]
 logs-must-not: ['java\.lang\.(AssertionError|OutOfMemoryError)']
