@@ -200,7 +200,9 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
 
   /** Kills a process with its descendants, without waiting. */
   public static void kill(Process process) {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    if (process.isAlive()) { // the search reads all processes of the machine
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+    }
     process.destroyForcibly();
   }
 }
