@@ -1,13 +1,15 @@
 package minos.run.ballast;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.Client;
 import minos.generate.Generator.Invocation;
-import minos.generate.Seed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param bytes its length; 0 for a store that takes only numbers, which gets the version
  */
 record BallastValue(long key, int version, int bytes) {
-  private static final String LETTERS =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+  private static final byte[] LETTERS =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789".getBytes(US_ASCII);
 
   private static final Pattern VERSION = Pattern.compile("(?:k\\d+v)?(\\d{1,9})(?:-|$)");
 
@@ -28,11 +30,13 @@ record BallastValue(long key, int version, int bytes) {
     if (bytes == 0) {
       return (long) version;
     }
-    StringBuilder text = new StringBuilder(bytes).append("k" + key + "v" + version + "-");
-    for (Seed seed = new Seed(version); text.length() < bytes; seed = seed.next()) {
-      text.append(LETTERS.charAt(seed.below(LETTERS.length())));
+    String name = "k" + key + "v" + version + "-";
+    byte[] rest = new byte[Math.max(0, bytes - name.length())];
+    new SplittableRandom(version).nextBytes(rest);
+    for (int at = 0; at < rest.length; at++) {
+      rest[at] = LETTERS[Byte.toUnsignedInt(rest[at]) * LETTERS.length / 256];
     }
-    return text.toString();
+    return name.concat(new String(rest, US_ASCII));
   }
 
   /** Stores return numbers as texts, too. */
