@@ -73,12 +73,13 @@ public record NamedFaults(String name, List<Fault> faults) {
   private static List<String> names(FaultSupport support) {
     Stream<String> groups = support.types().stream().map(FaultType::label);
     Stream<String> families = Arrays.stream(Fault.Family.values()).map(Fault.Family::label);
-    Stream<String> faults = faults(support).map(Fault::label);
+    Stream<String> faults = faults(support, type -> true).map(Fault::label);
     return Stream.of(groups, families, faults).flatMap(names -> names).distinct().toList();
   }
 
-  private static Stream<Fault> faults(FaultSupport support) {
+  private static Stream<Fault> faults(FaultSupport support, Predicate<FaultType> wanted) {
     return support.types().stream()
+        .filter(wanted)
         .flatMap(type ->
             Stream.concat(
                 type.faults().stream().flatMap(support::inEachRole), support.betweenRoles(type)));
@@ -158,16 +159,15 @@ public record NamedFaults(String name, List<Fault> faults) {
         .map(family ->
             new NamedFaults(
                 family.label(),
-                byChance(support)
-                    .filter(it -> it.family() == family && wanted.test(it.type()))
+                byChance(support, type -> type.family() == family && wanted.test(type))
                     .filter(support::supports)
                     .toList()))
         .filter(kind -> !kind.faults().isEmpty())
         .toList();
   }
 
-  private static Stream<Fault> byChance(FaultSupport support) {
-    return faults(support).filter(fault -> fault.weight() > 0);
+  private static Stream<Fault> byChance(FaultSupport support, Predicate<FaultType> wanted) {
+    return faults(support, wanted).filter(fault -> fault.weight() > 0);
   }
 
   /** Draws one of the selected faults at random, by weight. */
@@ -263,12 +263,10 @@ public record NamedFaults(String name, List<Fault> faults) {
           .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
           .toList();
     }
-    List<Fault> ofType =
-        byChance(support).filter(fault -> fault.type().label().equals(name)).toList();
+    List<Fault> ofType = byChance(support, type -> type.label().equals(name)).toList();
     return ofType.isEmpty()
-        ? byChance(support)
-            .filter(fault -> fault.family().label().equals(name))
-            .filter(fault -> fault.type().isSelectedWithFamily())
+        ? byChance(
+                support, type -> type.family().label().equals(name) && type.isSelectedWithFamily())
             .toList()
         : ofType;
   }
