@@ -67,7 +67,7 @@ public final class Main {
   /**
    * {@link System#exit} searches all jars for a logger, which takes 50 ms; main can just return.
    */
-  private static void exit(int code) {
+  static void exit(int code) {
     boolean isAlone =
         Thread.getAllStackTraces().keySet().stream()
             .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));

@@ -2,6 +2,7 @@ package minos.cli;
 
 import java.util.List;
 import java.util.Map;
+import minos.check.search.ParallelLoop;
 
 /**
  * Runs the commands that should start fast once, so that Java can store the classes that they load.
@@ -11,30 +12,26 @@ public final class StartupTraining {
   private StartupTraining() {}
 
   /**
-   * @param args an empty folder for results, and then histories
+   * @param args an empty folder for results, or {@code check} to run only that command; and then
+   *     histories
    */
   public static void main(String[] args) {
+    StandaloneProcess.declare();
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(Map.of());
     InstalledExtensions extensions = InstalledExtensions.installed();
     for (String history : List.of(args).subList(1, args.length)) {
       Main.execute(console, extensions, "check", history);
     }
-    Main.execute(console, extensions, "check", "--json", args[1]);
-    Main.execute(console, extensions, "--version");
-    Main.execute(console, extensions, "--help");
-    Main.execute(
-        console,
-        extensions,
-        "run",
-        "--in",
-        "sim",
-        "--time",
-        "3s",
-        "--seed",
-        "1",
-        "--results",
-        args[0]);
-    System.exit(output.exitCode(0, console));
+
+    ParallelLoop.each(2, 2, key -> {}); // as for a history with several keys
+    if (!args[0].equals("check")) {
+      Main.execute(console, extensions, "check", "--json", args[1]);
+      Main.execute(console, extensions, "--version");
+      Main.execute(console, extensions, "--help");
+      Main.execute(
+          console, extensions, "run", "--in=sim", "--time=3s", "--seed=1", "--results", args[0]);
+    }
+    Main.exit(output.exitCode(0, console));
   }
 }

@@ -210,6 +210,9 @@ class LauncherTest {
     assertTrue(said.contains("-XX:AOTCache=" + program.resolve("minos-25.0.1.aot")), said);
     assertFalse(said.matches("(?s).*[Ss]hare.*"), said);
     assertFalse(said(withOwnOption.start()).contains("AOTCache"));
+    assertTrue(said(start("", minos, "check")).contains("minos-25.0.1-check.aot"));
+    assertTrue(Files.readString(home.resolve("built")).contains("StartupTraining check "));
+    assertTrue(said(start("", minos, "check", "--json")).contains("minos-25.0.1.aot"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package minos.history;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,7 @@ public final class Columns {
 
   /** Converts a history to columns. */
   public static Columns of(History history) {
-    ColumnsBuilder builder = new ColumnsBuilder();
+    ColumnsBuilder builder = new ColumnsBuilder(history.ops().size() / 2 + 2);
     for (Op op : history.ops()) {
       builder.add(op);
     }
@@ -294,13 +293,15 @@ public final class Columns {
       return new ByKey(new int[] {0, events()}, events);
     }
     int[] starts = new int[keys() + 1];
-    for (int event = 0; event < events(); event++) {
-      starts[from.key[events[event] >> 1] + 1]++;
+    for (int operation = 0; operation < from.size; operation++) {
+      starts[from.key[operation] + 1] += from.completed[operation] == NEVER ? 1 : 2;
     }
-    Arrays.parallelPrefix(starts, Integer::sum);
+    for (int key = 0; key < keys(); key++) {
+      starts[key + 1] += starts[key];
+    }
     int[] ends = starts.clone();
     int[] sorted = new int[events()];
-    for (int event = 0; event < events(); event++) {
+    for (int event = 0; event < sorted.length; event++) {
       sorted[ends[from.key[events[event] >> 1]]++] = events[event];
     }
     return new ByKey(starts, sorted);

@@ -40,6 +40,7 @@ public final class Values {
   private long[] contents = new long[CAPACITY_MIN];
 
   private int size = 1;
+  private boolean hasNestedLists;
   private int[] table = new int[2 * CAPACITY_MIN];
 
   /**
@@ -60,6 +61,7 @@ public final class Values {
     copy.forms = forms.clone();
     copy.contents = contents.clone();
     copy.size = size;
+    copy.hasNestedLists = hasNestedLists;
     copy.table = table.clone();
     copy.others.addAll(others);
     copy.otherNumbers.putAll(otherNumbers);
@@ -88,6 +90,11 @@ public final class Values {
 
   public boolean isList(int value) {
     return forms[value] == LIST || forms[value] == PAIR;
+  }
+
+  /** Whether some list begins with a list, as a transaction begins with its first step. */
+  public boolean hasNestedLists() {
+    return hasNestedLists;
   }
 
   /** The numbers of a list's elements. */
@@ -153,12 +160,14 @@ public final class Values {
   }
 
   int ofPair(int first, int second) {
+    hasNestedLists |= isList(first);
     return of(PAIR, ((long) first << 32) | second);
   }
 
   /** The number of the list whose elements are in a part of an array. */
   public int ofList(int[] elements, int from, int to) {
     if (to - from < 2) {
+      hasNestedLists |= from < to && isList(elements[from]);
       int empty = of(LIST, EMPTY);
       return from == to ? empty : of(LIST, ((long) empty << 32) | elements[from]);
     }

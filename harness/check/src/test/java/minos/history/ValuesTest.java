@@ -1,7 +1,9 @@
 package minos.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -24,5 +26,19 @@ class ValuesTest {
     assertEquals(Values.NONE, values.find(8L));
     assertNotEquals(values.ofPair(Values.NIL, 5), values.ofNumber(5));
     assertEquals(Values.NONE, values.find(List.of(8L, 9L)));
+  }
+
+  @Test
+  void knows_whether_a_list_begins_with_a_list() {
+    List<Object> step = List.of("w", "x", 1L);
+    for (List<?> transaction : List.of(List.of(step), List.of(step, step))) {
+      Values values = new Values();
+      List.of(step, List.of(), List.of(1L), List.of(1L, step)).forEach(values::of);
+      assertFalse(values.hasNestedLists());
+
+      values.of(transaction);
+
+      assertTrue(values.copy().hasNestedLists());
+    }
   }
 }

@@ -20,7 +20,6 @@ import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.options.HistoryFieldsOption;
 import minos.cli.options.KnossosOptions;
 import minos.cli.options.ResultsOption;
-import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.event.MissingEventCounts;
 import minos.results.FileAccessException;
@@ -120,7 +119,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     options.validate();
-    boolean usesUsualFields = fields.names().equals(FieldNames.USUAL);
+    boolean usesUsualFields = fields.names().theirs().isEmpty();
     List<CheckInput> targets = targets();
     if (follow.isSet()) {
       if (!usesUsualFields) {

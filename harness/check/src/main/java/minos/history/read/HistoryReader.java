@@ -128,6 +128,9 @@ public final class HistoryReader {
       BufferedInputStream text, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     byte[] raw = peek(text, PEEK_BYTES);
+    if (JsonLinesReader.beginsWithEvent(raw, names)) {
+      return loaded(JsonLinesReader.load(text, problems, names), problems, new ArrayList<>());
+    }
     if (DbcopBinaryReader.isFormat(raw)) {
       return loaded(DbcopBinaryReader.load(text, problems), problems, List.of());
     }

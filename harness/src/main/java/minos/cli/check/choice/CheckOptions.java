@@ -1,6 +1,7 @@
 package minos.cli.check.choice;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,6 @@ import minos.cli.InstalledExtensions;
 import minos.cli.check.infer.AggregateCheckInference;
 import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.ModelInference;
-import minos.cli.options.CheckLimitOptions;
 import minos.cli.options.CompletionCandidates;
 import minos.cli.options.ResolvedRun;
 import minos.external.ProgramModel;
@@ -32,6 +32,7 @@ import minos.model.Model;
 import minos.model.Models;
 import minos.model.MultiRegister;
 import minos.model.NilReads;
+import minos.run.MemorySize;
 import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -105,7 +106,19 @@ public final class CheckOptions {
 
   @Mixin private ConsistencyOptions consistency = new ConsistencyOptions();
 
-  @Mixin private CheckLimitOptions limits = new CheckLimitOptions();
+  @Option(
+      names = "--check-budget",
+      paramLabel = "60s",
+      defaultValue = "60s",
+      description = "Time limit for checking a history (default: ${DEFAULT-VALUE}).")
+  private Duration time = Limits.DEFAULT.time();
+
+  @Option(
+      names = "--check-memory",
+      paramLabel = "256m",
+      defaultValue = "256m",
+      description = "Memory limit for the search on one object (default: ${DEFAULT-VALUE}).")
+  private MemorySize memory = new MemorySize(Limits.DEFAULT.memoryBytes());
 
   /** The values of {@code --nil-reads}. */
   enum NilReadsValue {
@@ -138,7 +151,7 @@ public final class CheckOptions {
   }
 
   public Limits limits() {
-    return limits.limits();
+    return new Limits(time, memory.bytes());
   }
 
   /** Whether a missing completion can make a history invalid, as in aggregate checks. */

@@ -106,8 +106,13 @@ public final class ModelInference {
     chooseByResultsOfUpdates();
     chooseByResultsOfAdditions();
     // Registers and key-values behave the same for the operations that both have.
-    List<Model<?>> oneValue = fitting.stream().filter(model -> model instanceof OneValue).toList();
-    fitting.removeAll(oneValue.subList(Math.min(1, oneValue.size()), oneValue.size()));
+    List<String> same =
+        fitting.stream()
+            .filter(model -> model instanceof OneValue)
+            .map(Model::name)
+            .skip(1)
+            .toList();
+    fitting.removeIf(model -> same.contains(model.name()));
     if (fits(ListAppend.class) && anyCall(ModelInference::readsList)) {
       fitting.removeIf(model -> model instanceof KeyValue);
     }
@@ -141,7 +146,7 @@ public final class ModelInference {
                     ? List.of("append")
                     : List.of("put", "write"));
         if (!results.areOldValues()) {
-          fitting.remove(store);
+          fitting.removeIf(other -> other.name().equals(store.name()));
         } else if (results.hasFirst()) {
           // Otherwise the results may as well be versions, and both models are tried.
           fitting.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);

@@ -1,5 +1,6 @@
 package minos.cli.check.infer;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import minos.check.aggregate.FinalReads;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
+import minos.history.Indices;
 import minos.history.Values;
 import minos.history.format.FieldNames;
 import minos.model.Models;
@@ -104,11 +106,14 @@ public final class UnusedInput {
   }
 
   private static long writesOfNil(Columns columns) {
-    return IntStream.range(0, columns.size())
-        .filter(one -> columns.argument(one) == Values.NIL && !columns.isFailed(one))
-        .mapToObj(one -> columns.fAt(columns.f(one)))
-        .filter(f -> f.equals("write") || f.equals("put"))
-        .count();
+    boolean[] writes = UpdateResults.named(columns, List.of("write", "put"));
+    return Indices.where(
+            columns.size(),
+            one ->
+                writes[columns.f(one)]
+                    && columns.argument(one) == Values.NIL
+                    && !columns.isFailed(one))
+        .length;
   }
 
   /** Warnings about the values that a built-in model lacks. */

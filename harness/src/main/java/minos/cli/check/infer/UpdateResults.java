@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.history.Columns;
+import minos.history.Indices;
 import minos.history.Values;
 
 /**
@@ -31,17 +31,14 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
 
   /** The results of the operations with these names. */
   static UpdateResults of(Columns columns, List<String> names) {
-    boolean[] does = new boolean[columns.fs()];
-    for (int f = 0; f < does.length; f++) {
-      does[f] = names.contains(columns.fAt(f));
-    }
+    boolean[] does = named(columns, names);
     int[] differing =
-        IntStream.range(0, columns.size())
-            .filter(one ->
+        Indices.where(
+            columns.size(),
+            one ->
                 does[columns.f(one)]
                     && columns.isOk(one)
-                    && columns.result(one) != columns.argument(one))
-            .toArray();
+                    && columns.result(one) != columns.argument(one));
     Values values = columns.values();
     BitSet written = new BitSet();
     for (int one = 0; one < columns.size() && differing.length > 0; one++) {
@@ -60,10 +57,8 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
     if (telling.isEmpty()) {
       return new UpdateResults(telling, false, false);
     }
-    long all =
-        IntStream.range(0, columns.size())
-            .filter(one -> does[columns.f(one)] && columns.isOk(one))
-            .count();
+    int all =
+        Indices.where(columns.size(), one -> does[columns.f(one)] && columns.isOk(one)).length;
     boolean areOld =
         2L * differing.length > all
             && telling.stream()
@@ -72,6 +67,15 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
                         ? isOldText(columns, one)
                         : written.get(columns.result(one)));
     return new UpdateResults(telling, areOld, Arrays.stream(differing).anyMatch(isNothing));
+  }
+
+  /** For each name in the columns, whether it is among these. */
+  static boolean[] named(Columns columns, List<String> names) {
+    boolean[] named = new boolean[columns.fs()];
+    for (int f = 0; f < named.length; f++) {
+      named[f] = names.contains(columns.fAt(f));
+    }
+    return named;
   }
 
   /** A 0 may as well be the count before an addition, and any written value the one replaced. */

@@ -14,18 +14,20 @@ public final class TransactionSteps {
   private final Values values;
   private final int[] reads;
   private final int[] writes;
+  private final boolean mayHaveSteps;
 
   public TransactionSteps(Columns columns) {
     this.columns = columns;
     values = columns.values();
     reads = new int[] {values.find("r"), values.find("read")};
     writes = new int[] {values.find("w"), values.find("write"), values.find("append")};
+    mayHaveSteps = values.hasNestedLists();
   }
 
   /** The number of different keys that steps name; 0 if there are no transactions. */
   public int keys() {
     DenseNumbering keys = new DenseNumbering();
-    for (int operation = 0; operation < columns.size(); operation++) {
+    for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       for (int step : steps(columns.argument(operation))) {
         keys.of((long) columns.key(operation) << 32 | values.second(access(step)));
       }
@@ -35,7 +37,7 @@ public final class TransactionSteps {
 
   /** Describes the first committed transaction whose completion lacks a step of its invocation. */
   public Optional<Reason> firstIncomplete() {
-    for (int operation = 0; operation < columns.size(); operation++) {
+    for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       int[] asked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
       int[] answered = asked.length == 0 ? asked : steps(columns.result(operation));
       for (int at = 0; at < asked.length; at++) {

@@ -32,6 +32,7 @@ final class ValueChainBuilder {
   private final int[] swap;
 
   private final List<ValueChain> chains = new ArrayList<>();
+  private int chainedSwaps;
 
   ValueChainBuilder(ReadsFromRelation values) {
     this.values = values;
@@ -100,7 +101,7 @@ final class ValueChainBuilder {
   /** Builds the chains and looks for contradictions within each. */
   private Optional<BitSet> misplaced() {
     int seen = values.seen();
-    int inChains = 0;
+    chainedSwaps = 0;
     int swaps = 0;
     Optional<BitSet> misplaced = chain(values.initial, NONE);
     for (int call = 0; call < seen && misplaced.isEmpty(); call++) {
@@ -112,13 +113,7 @@ final class ValueChainBuilder {
         }
       }
     }
-    if (misplaced.isEmpty()) {
-      for (ValueChain chain : chains) {
-        inChains += (int) swaps(chain).count();
-      }
-      misplaced = swaps > inChains ? Optional.of(circle()) : Optional.empty();
-    }
-    return misplaced;
+    return misplaced.isEmpty() && swaps > chainedSwaps ? Optional.of(circle()) : misplaced;
   }
 
   private Optional<BitSet> chain(int head, int begin) {
@@ -140,6 +135,7 @@ final class ValueChainBuilder {
       if (swap[value] == NONE) {
         break;
       }
+      chainedSwaps++;
       leaver = swap[value];
       last = later(last, leaver);
       value = left[leaver];

@@ -106,7 +106,7 @@ public final class CsvHistoryReader {
       }
     }
     hasOperations = fields.hasCallTimes(names);
-    plain = new FastCsvParser(columns, fields.equals(FieldNames.USUAL) ? names : List.of());
+    plain = new FastCsvParser(columns, fields.theirs().isEmpty() ? names : List.of());
   }
 
   private boolean readOne() throws IOException, MalformedHistoryException {

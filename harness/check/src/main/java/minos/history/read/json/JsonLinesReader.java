@@ -32,6 +32,14 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   private final boolean isUsual;
   private long line;
 
+  /** Whether the first line is a usual event; finds that out without the time to set up Jackson. */
+  public static boolean beginsWithEvent(byte[] begin, FieldNames names) {
+    int length = LineReader.newline(begin, 0, begin.length);
+    return names.theirs().isEmpty()
+        && new FastJsonParser(new HistoryAssembler()).parse(begin, 0, length)
+            == FastScanner.Outcome.ADDED;
+  }
+
   /** Reads a stream into columns. */
   public static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names)
@@ -49,7 +57,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     this.events = new EventFieldsParser(names, columns.numbering());
     this.parser = new JsonOpParser(events);
     this.plain = new FastJsonParser(columns);
-    this.isUsual = names.equals(FieldNames.USUAL);
+    this.isUsual = names.theirs().isEmpty();
   }
 
   private void finish() throws MalformedHistoryException {

@@ -136,11 +136,13 @@ public final class FastScanner {
 
   public long natural() {
     int begin = at;
+    int next = at;
     long number = 0;
-    while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
-      number = 10 * number + (bytes[at++] - '0');
+    while (next < end && bytes[next] >= '0' && bytes[next] <= '9') {
+      number = 10 * number + (bytes[next++] - '0');
     }
-    int digits = at - begin;
+    at = next;
+    int digits = next - begin;
     plain &= digits > 0 && digits <= DIGITS_MAX && (digits == 1 || bytes[begin] != '0');
     return number;
   }

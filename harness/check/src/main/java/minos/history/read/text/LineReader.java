@@ -59,7 +59,7 @@ public final class LineReader {
   }
 
   /** Returns the end if there is none. Java compiles a method much sooner than a running loop. */
-  private static int newline(byte[] bytes, int from, int end) {
+  public static int newline(byte[] bytes, int from, int end) {
     int at = from;
     while (at < end && bytes[at] != '\n') {
       at++;
