@@ -19,9 +19,12 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("A program that fails")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT) // mostly waits
 class FailingProgramTest {
   private static final String PROGRAM = "python3 src/test/programs/maelstrom/alone.py lin-kv";
   private static final Pattern LEAST =
@@ -70,6 +73,26 @@ class FailingProgramTest {
     assertEquals(ExitCode.FAILED, code, out::toString);
     assertTrue(out.toString().contains("(processes on this machine), read-write, "), out::toString);
     assertTrue(out.toString().contains("exited with code 1"), out::toString);
+  }
+
+  @Tag("long")
+  @Test
+  void that_exits_is_shrunk_to_a_scenario_that_fails_again() throws Exception {
+    Path store =
+        Files.writeString(
+            folder.resolve("store.yaml"),
+            """
+            command: sh -c 'sleep 0.5; exit 3'
+            read: {command: "true"}
+            write: {command: "false", fail: 1}
+            """);
+    int first = minos("run --system exec --nodes 1 --time 1s --faults none --program " + store);
+    int unused = minos("shrink latest --budget 2s");
+
+    int again = minos("replay " + folder.resolve("latest/scenario.json"));
+
+    assertEquals(ExitCode.UNKNOWN, first, out::toString);
+    assertEquals(ExitCode.INVALID, again, out::toString);
   }
 
   /** Clients wait 5 s for an answer, twice. */
