@@ -53,6 +53,8 @@
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m</test.options>
     <!-- Saves page faults, which are slow in virtual machines. Only Linux has the option. -->
     <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
+    <!-- Many tests wait for servers and clocks, so that several classes at a time are over much sooner, on two cores as well. -->
+    <test.forks>2</test.forks>
     <containers.phase>integration-test</containers.phase>
     <documentation.phase>install</documentation.phase>
 
@@ -355,8 +357,9 @@
           </execution>
         </executions>
         <configuration>
-          <!-- Many tests wait for servers and clocks, so that two classes at a time are over much sooner, on two cores as well. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
+          <!-- The same on every machine; it begins with the longest class, that of the manual. -->
+          <runOrder>alphabetical</runOrder>
           <argLine>${test.exports} ${test.options} ${test.pages}</argLine>
           <environmentVariables>
             <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->

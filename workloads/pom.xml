@@ -12,6 +12,10 @@
   <name>Minos workloads and systems under test</name>
   <description>What clients do, and the stores that Minos can test; with all that a test of a replicated store needs.</description>
 
+  <properties>
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>minos</groupId>

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.List;
 /** Module boundaries within each Maven module: which package may import which. */
 @AnalyzeClasses(packages = "minos", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+  /** Here, so that the classes are read only once. */
+  @ArchTest static final ArchTests libraries = ArchTests.in(LibraryRules.class);
 
   @ArchTest
   void history_text_and_time_import_nothing_of_minos(JavaClasses code) {

@@ -82,6 +82,8 @@ class NodeMainTest {
         "--id", "n1", "--peers", "n1=" + address, "--data", data, "--disk", "torn"
       };
       Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+      // The kill has to come between a write and its fsync, which large values keep apart.
+      String large = "v".repeat(100_000);
       Process process = start(arguments);
       // Calls also wait for the JVM of the server to start.
       var anna = one.client(Duration.ofMinutes(1));
@@ -89,12 +91,12 @@ class NodeMainTest {
           round < 100 && !log(process).toString().contains("removed an unfinished write");
           round++) {
         assertEquals(done(), anna.put("begun", "" + round));
-        int enough = acknowledged.size() + 50;
-        for (int i = 0; i < 500; i++) {
+        int enough = acknowledged.size() + 3;
+        for (int i = 0; i < 60; i++) {
           String key = round + "-" + i;
           anna.client()
               .call(
-                  new ClientCall.Change(new Command.Change.Put(key, "v".repeat(2000))),
+                  new ClientCall.Change(new Command.Change.Put(key, large)),
                   outcome -> {
                     if (outcome.equals(done())) {
                       acknowledged.add(key);
@@ -110,7 +112,7 @@ class NodeMainTest {
       assertTrue(
           log(process).toString().contains("removed an unfinished write"), "no write was torn");
       for (String key : acknowledged) {
-        assertEquals(value("v".repeat(2000)), anna.get(key));
+        assertEquals(value(large), anna.get(key));
       }
     }
   }

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The archive")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchiveTest {
   private static final String SUITE =
       """
@@ -37,21 +39,22 @@ class ArchiveTest {
           time: 5s
       """;
 
-  @TempDir private Path folder = Path.of(".");
-  private Installation installed = new Installation(folder, folder);
   private Path program = Path.of(".");
   private Path home = Path.of(".");
+  private List<String> unpacked = List.of();
+  private Installation installed = new Installation(program, home);
 
-  @BeforeEach
-  void unpack() throws Exception {
+  /** Once, since the first start of an installation takes seconds. */
+  @BeforeAll
+  void unpack(@TempDir Path folder) throws Exception {
     installed = Installation.in(folder);
     program = installed.program();
     home = installed.home();
+    unpacked = files(program);
   }
 
   @Test
   void runs_for_a_user_who_cannot_write_to_it() throws Exception {
-    List<String> before = files(program);
 
     Installation.Result version = installed.minos(home, "--version");
     Installation.Result run =
@@ -68,7 +71,7 @@ class ArchiveTest {
     assertEquals(1, check.exit(), check.said());
     assertEquals(0, suite.exit(), suite.said());
     assertTrue(Files.exists(home.resolve("results/latest/verdict.json")));
-    assertEquals(before, files(program));
+    assertEquals(unpacked, files(program));
   }
 
   @Test

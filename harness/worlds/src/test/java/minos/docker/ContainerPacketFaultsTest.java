@@ -199,7 +199,7 @@ class ContainerPacketFaultsTest {
         """
         perl -MSocket -e 'socket(S,PF_INET,SOCK_STREAM,0);setsockopt(S,SOL_SOCKET,SO_REUSEADDR,1);
           bind(S,sockaddr_in(7001,INADDR_ANY)) or exit;listen(S,9);alarm(20);
-          while(accept(C,S)){sysread(C,$b,99) while 1}' >/dev/null 2>&1 </dev/null &
+          while(accept(C,S)){1 while sysread(C,$b,99)}' >/dev/null 2>&1 </dev/null &
         sleep 0.3
         """);
     return """

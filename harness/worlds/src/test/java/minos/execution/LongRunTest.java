@@ -60,6 +60,7 @@ class LongRunTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx24m",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             LongRun.class.getName(),

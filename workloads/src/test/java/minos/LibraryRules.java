@@ -7,8 +7,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Duration;
@@ -19,8 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
 
 /** Which package may use a library, or a part of the JDK that has side effects. */
-@AnalyzeClasses(packages = "minos", importOptions = ImportOption.DoNotIncludeTests.class)
-class LibraryUseTest {
+class LibraryRules {
 
   @ArchTest
   static final ArchRule one_package_creates_processes_and_one_the_mapper =
