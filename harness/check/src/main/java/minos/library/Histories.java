@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import minos.history.History;
 import minos.history.Op;
@@ -48,6 +49,7 @@ public final class Histories {
         !Files.isDirectory(path)
             ? path
             : JepsenRunFolder.history(path)
+                .or(() -> Optional.of(path.resolve("history.edn")).filter(Files::exists))
                 .orElseThrow(() ->
                     new IOException(
                         path + " is no folder of a run of Jepsen; name the file of the history"));

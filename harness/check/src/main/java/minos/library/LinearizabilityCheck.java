@@ -6,13 +6,20 @@ import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.ComposedChecker;
 import minos.check.Limits;
+import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
+import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.Linearizability;
+import minos.check.proof.Reason;
 import minos.history.Columns;
+import minos.history.ColumnsBuilder;
 import minos.history.History;
 import minos.history.Operation;
+import minos.history.read.HistoryPostProcessor;
 import minos.model.Model;
+import minos.model.Models;
+import minos.model.MultiRegister;
 import minos.report.picture.Contradiction;
 import minos.report.picture.ContradictionChart;
 import minos.report.picture.RecordedTimes;
@@ -34,16 +41,34 @@ public final class LinearizabilityCheck {
 
   /**
    * Checks each object of a history against the model, on all processors. The verdict is unknown if
-   * the history is empty, a limit is reached, or the model throws.
+   * no operation succeeded, a limit is reached, or the model throws.
    */
   public static LinearizabilityCheck of(Model<?> model, History history, Limits limits) {
     Checker checker =
         Linearizability.ofRecorded(model).onThreads(Runtime.getRuntime().availableProcessors());
-    Columns columns = Columns.of(history);
+    ColumnsBuilder events = new ColumnsBuilder();
+    history.ops().forEach(events::addOrThrow);
+    // A model of the user decides for itself what a result of false means.
+    if (Models.all().stream().anyMatch(model.getClass()::isInstance)) {
+      HistoryPostProcessor.failRefused(events, warning -> {});
+    }
+    Columns columns = events.columns();
     Budget budget = new Budget(limits, System::nanoTime);
-    return new LinearizabilityCheck(
-        ComposedChecker.guarded(checker.name(), () -> checker.check(columns, budget)),
-        RecordedTimes.drawn(columns));
+    Verdict verdict = ComposedChecker.guarded(checker.name(), () -> checker.check(columns, budget));
+    if (verdict.validity() == Validity.VALID) {
+      verdict =
+          doubt(model, columns).map(why -> Verdicts.unknown(checker.name(), why)).orElse(verdict);
+    }
+    return new LinearizabilityCheck(verdict, RecordedTimes.drawn(columns));
+  }
+
+  private static Optional<Reason> doubt(Model<?> model, Columns columns) {
+    if (columns.count(Columns.OK) == 0) {
+      return Optional.of(Reason.of("No operation succeeded."));
+    }
+    return model instanceof MultiRegister
+        ? new TransactionSteps(columns).firstIncomplete()
+        : Optional.empty();
   }
 
   /** Valid, invalid or unknown, with the reasons in sentences. */

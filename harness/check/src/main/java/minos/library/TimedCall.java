@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param end means nothing if the outcome of the call is unknown
  */
 public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
+  public TimedCall {
+    if (client < 0) {
+      throw new IllegalArgumentException("clients are numbered from 0, but one is " + client);
+    }
+  }
+
   /** A call that returned a result. */
   public static TimedCall ok(
       int client,

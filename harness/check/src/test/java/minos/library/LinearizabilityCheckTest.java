@@ -20,6 +20,7 @@ import minos.check.Validity;
 import minos.history.History;
 import minos.model.Model;
 import minos.model.Models;
+import minos.model.MultiRegister;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -128,13 +129,37 @@ class LinearizabilityCheckTest {
     assertEquals(Validity.UNKNOWN, check.verdict().validity(), check.toString());
     assertEquals(Optional.empty(), check.picture());
     assertEquals(Validity.UNKNOWN, validity());
+    assertEquals(Validity.UNKNOWN, validity(TimedCall.unknown(0, "write", 1, 0)));
+    List<Object> step = List.of("w", "x", 1);
+    TimedCall halfAnswered =
+        TimedCall.ok(0, "txn", List.of(step, List.of("w", "y", 1)), List.of(step), 0, 1);
+    assertEquals(Validity.UNKNOWN, validity(new MultiRegister(), halfAnswered));
+    assertThrows(IllegalArgumentException.class, () -> TimedCall.unknown(-1, "write", 1, 0));
     assertThrows(
         IllegalArgumentException.class, () -> validity(TimedCall.ok(0, "write", 1, null, 5, 4)));
   }
 
   @Test
+  void counts_a_refused_cas_as_failed_unless_the_model_is_of_the_user() {
+    Model<?> builtIn = Models.named("cas-register").orElseThrow();
+    Model<Long> neverRefuses =
+        Model.of(
+            "own",
+            () -> 0L,
+            (state, call) -> Optional.of(state).filter(same -> call.result() == null));
+    TimedCall refused = TimedCall.ok(0, "cas", List.of(1, 2), false, 11, 12);
+
+    assertEquals(
+        Validity.VALID,
+        validity(builtIn, WRITE, refused, TimedCall.ok(0, "read", null, 1, 13, 14)));
+    assertEquals(
+        Validity.INVALID,
+        validity(builtIn, WRITE, refused, TimedCall.ok(0, "read", null, 2, 13, 14)));
+    assertEquals(Validity.INVALID, validity(neverRefuses, WRITE, refused));
+  }
+
+  @Test
   void reads_a_folder_of_Jepsen() throws IOException {
-    Files.writeString(folder.resolve("results.edn"), "{:valid? true}");
     Files.writeString(
         folder.resolve("history.edn"),
         """
@@ -167,6 +192,10 @@ class LinearizabilityCheckTest {
   }
 
   private static Validity validity(TimedCall... calls) {
-    return LinearizabilityCheck.of(REGISTER, Histories.of(List.of(calls))).verdict().validity();
+    return validity(REGISTER, calls);
+  }
+
+  private static Validity validity(Model<?> model, TimedCall... calls) {
+    return LinearizabilityCheck.of(model, Histories.of(List.of(calls))).verdict().validity();
   }
 }

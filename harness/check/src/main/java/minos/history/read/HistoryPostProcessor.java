@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.history.Columns;
@@ -17,7 +18,7 @@ import minos.history.read.event.InvalidInputHandler;
  * Runs the steps that need the whole history, after its last event is read; the same for every
  * format.
  */
-final class HistoryPostProcessor {
+public final class HistoryPostProcessor {
   /**
    * False means that these were refused only if others returned true; else it may be a mere
    * default.
@@ -37,7 +38,7 @@ final class HistoryPostProcessor {
     if (!columns.hasKeys() && IndependentTuples.takeApart(columns.builder())) {
       notes.add("values [key value] were split: one object for each key");
     }
-    failRefused(columns.builder(), problems);
+    failRefused(columns.builder(), problems::warn);
     return recorded;
   }
 
@@ -45,7 +46,7 @@ final class HistoryPostProcessor {
    * Some recorders write {@code ok} for each operation that was answered, and the answer as its
    * value.
    */
-  private static void failRefused(ColumnsBuilder columns, InvalidInputHandler problems) {
+  public static void failRefused(ColumnsBuilder columns, Consumer<String> warnings) {
     Columns view = columns.columns();
     int refused = view.values().find(false);
     Map<String, Integer> counts = new TreeMap<>();
@@ -67,7 +68,7 @@ final class HistoryPostProcessor {
       }
     }
     counts.forEach((f, count) ->
-        problems.warn(
+        warnings.accept(
             "%s %s that is ok and returned false counts as failed (%,d of them)"
                 .formatted(f.matches("[aeiou].*") ? "an" : "a", f, count)));
   }

@@ -54,13 +54,7 @@ public final class HistoryTrustCheck {
   public static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
     return verdict.validity() != Validity.VALID
         ? verdict
-        : steps
-            .firstIncomplete()
-            .map(where ->
-                doubted(
-                    verdict,
-                    Reason.of("Only a part of a transaction was checked: %s.").formatted(where)))
-            .orElse(verdict);
+        : steps.firstIncomplete().map(why -> doubted(verdict, why)).orElse(verdict);
   }
 
   private static Verdict doubted(Verdict verdict, Reason why) {

@@ -44,7 +44,9 @@ public final class TransactionSteps {
         if (!take(asked[at], answered, at)) {
           long index = columns.operation(operation).completion().orElseThrow().index();
           return Optional.of(
-              Reason.of("the completion at %s lacks the step %s of its invocation")
+              Reason.of(
+                      "Only a part of a transaction was checked: the completion at %s lacks the"
+                          + " step %s of its invocation.")
                   .formatted(Reference.Moment.at(index), JsonLines.value(values.get(asked[at]))));
         }
       }
