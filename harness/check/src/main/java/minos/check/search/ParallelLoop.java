@@ -1,7 +1,7 @@
 package minos.check.search;
 
-import java.util.ArrayList;
-import java.util.List;
+import static java.util.Collections.nCopies;
+
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,11 +36,7 @@ public final class ParallelLoop {
 
   private static void runOn(int workers, Runnable worker) {
     try (ExecutorService pool = Executors.newFixedThreadPool(workers)) {
-      List<Future<?>> running = new ArrayList<>();
-      for (int i = 0; i < workers; i++) {
-        running.add(pool.submit(worker));
-      }
-      for (Future<?> one : running) {
+      for (Future<?> one : pool.invokeAll(nCopies(workers, Executors.callable(worker)))) {
         one.get();
       }
     } catch (InterruptedException e) {

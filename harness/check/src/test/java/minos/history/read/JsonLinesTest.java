@@ -166,6 +166,13 @@ class JsonLinesTest {
   }
 
   @Test
+  void keeps_a_whole_last_event_before_a_stray_character() throws Exception {
+    for (String stray : List.of(",", "\u001a", " ]")) {
+      assertEquals(2, read(INVOKE + OK.strip() + stray).history().ops().size(), stray);
+    }
+  }
+
+  @Test
   void keeps_a_last_line_that_lacks_only_its_newline() throws Exception {
     HistoryReader.Reading reading = read(INVOKE + OK.strip());
 

@@ -1,6 +1,7 @@
 package minos.history.read.json;
 
 import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
@@ -97,6 +98,13 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
             && e.getLocation().getColumnNr() > length - LITERAL_MAX);
   }
 
+  /** Whether the event is whole, and only followed by something such as a comma or Ctrl-Z. */
+  private static boolean followsObject(JsonProcessingException e, byte first) {
+    return first == '{'
+        && e.getProcessor() instanceof JsonParser json
+        && json.getParsingContext().inRoot();
+  }
+
   private void accept(byte[] bytes, int from, int length, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
@@ -104,7 +112,9 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, 1, op, columns);
     } catch (JsonProcessingException e) {
-      if (isLast && isCutShort(e, length)) {
+      if (isLast && isCutShort(e, length) && followsObject(e, bytes[from])) {
+        accept(bytes, from, length - 1, true);
+      } else if (isLast && isCutShort(e, length)) {
         problems.cutShort(line);
       } else {
         notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));

@@ -45,28 +45,11 @@ public record JsonShape(Kind kind, String within) {
    * @param begin the first bytes of the file
    */
   public static JsonShape of(byte[] begin, FieldNames names) {
-    return of(begin, names, isEvent(begin, names) ? List.of() : CONTAINERS);
-  }
-
-  /** Whether the first object is an event or operation, whose arrays then are only fields. */
-  private static boolean isEvent(byte[] begin, FieldNames names) {
-    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
-      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
-      Map<String, String> parts = names.partsOf(fields);
-      return fields.stream()
-              .map(parts::get)
-              .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
-              .count()
-          >= 2;
-    } catch (IOException | IllegalArgumentException e) {
-      return false;
-    }
-  }
-
-  private static JsonShape of(byte[] begin, FieldNames names, List<String> containers) {
+    List<String> containers = isEvent(begin, names) ? List.of() : CONTAINERS;
     Set<String> fields = new HashSet<>();
     long line = 1;
     boolean isArray = false;
+    boolean isLine;
     try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
       JsonToken first = json.nextToken();
       isArray = first == JsonToken.START_ARRAY;
@@ -93,24 +76,35 @@ public record JsonShape(Kind kind, String within) {
           json.skipChildren();
         }
       }
-      boolean isLine = json.currentTokenLocation().getLineNr() == line;
-      return names.hasCallTimes(fields)
-          ? new JsonShape(Kind.OPERATIONS, "")
-          : isLine ? LINES : new JsonShape(Kind.EVENTS, "");
+      isLine = json.currentTokenLocation().getLineNr() == line;
     } catch (JsonEOFException e) {
       // The first object is longer than the beginning, or the file has nothing else.
-      boolean isLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
-      return names.hasCallTimes(fields)
-          ? new JsonShape(Kind.OPERATIONS, "")
-          : isLine ? LINES : new JsonShape(Kind.EVENTS, "");
+      isLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
     } catch (JsonProcessingException e) {
       // A document is reported where it is wrong; of lines, only the first one is.
       JsonLocation at = e.getLocation();
       boolean isNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
-      boolean isLine = at == null || at.getLineNr() <= line || isNextLine;
+      isLine = at == null || at.getLineNr() <= line || isNextLine;
       return isLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
     } catch (IOException e) {
       return LINES;
+    }
+    Kind kind = isLine ? Kind.LINES : Kind.EVENTS;
+    return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : kind, "");
+  }
+
+  /** Whether the first object is an event or operation, whose arrays then are only fields. */
+  private static boolean isEvent(byte[] begin, FieldNames names) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
+      Map<String, String> parts = names.partsOf(fields);
+      return fields.stream()
+              .map(parts::get)
+              .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
+              .count()
+          >= 2;
+    } catch (IOException | IllegalArgumentException e) {
+      return false;
     }
   }
 
