@@ -96,6 +96,7 @@ class InferredVerdictTest {
         "| 0 | bank | 1 read nil > ok {0 5 1 8}; 0 transfer {:from 0 :to 1 :amount 1}; 1 read nil >"
             + " ok {0 4 1 9}",
         "| 2 | reads that find the record | 1 read nil > ok []; 0 upsert nil > ok 7",
+        "| 2 | ignores what cas returns | 0 write 1 > ok 1; 0 cas [1 2] > ok 0; 0 read nil > ok 2",
         "| 0 | upsert | 0 upsert nil > ok 7; 1 read nil > ok [7]",
         "| 2 | add-returns-count | 0 inc nil > ok 0; 0 inc nil > ok 0; 1 read nil > ok 2",
         "| 2 | UNKNOWN | 0 put 0; 0 put 1 > ok 0; 0 put 2 > ok 0; 1 get nil > ok 2",

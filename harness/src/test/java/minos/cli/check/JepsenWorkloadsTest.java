@@ -109,6 +109,7 @@ class JepsenWorkloadsTest {
         "--checks upsert | 0 | only with :strict | 0 upsert nil > ok 7; 2 read nil > ok []",
         "--checks upsert:strict | 1 | the id is 7 | 0 upsert nil > ok 7; 2 read nil > ok [8]",
         "--checks upsert:strict | 1 | none was created | 0 upsert nil > fail; 2 read nil > ok [8]",
+        "--checks upsert:strict | 1 | none was created | 2 read nil > ok [7]; 0 upsert nil > ok 7",
         "| 1 | account 1 holds lost | 0 transfer {}; 1 read nil > ok [1 :lost]; 1 read nil > ok [1"
             + " 2]",
         "| 1 | found 2, but not 1 | 0 write 1; 0 write 2; 1 read nil > ok #{2}",

@@ -78,13 +78,13 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
     return named;
   }
 
-  /** A 0 may as well be the count before an addition, and any written value the one replaced. */
+  /** A 0 may as well be an old count or a refused cas, and any written value the one replaced. */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
     String f = columns.fAt(columns.f(update));
     String result =
         String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
     return ACKNOWLEDGEMENTS.contains(result)
-        && !(result.equals("0") && f.matches("add|inc|increment|decrement"))
+        && !(result.equals("0") && f.matches("cas|add|inc|increment|decrement"))
         && !(written.get(columns.result(update)) && f.matches("put|write"));
   }
 

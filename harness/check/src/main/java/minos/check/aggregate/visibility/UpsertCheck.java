@@ -1,6 +1,7 @@
 package minos.check.aggregate.visibility;
 
 import java.util.List;
+import java.util.OptionalInt;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
@@ -29,8 +30,10 @@ public final class UpsertCheck {
     }
     // Without an acknowledged upsert, the first read tells the id that one of unknown outcome made.
     Object id = first < 0 ? null : part.result(first);
-    boolean mayExist = part.named("upsert").anyMatch(one -> !part.isFailed(one));
+    OptionalInt begin =
+        part.named("upsert").filter(one -> !part.isFailed(one)).map(part::invoked).min();
     for (int read : part.okByEnd("read")) {
+      boolean mayExist = begin.isPresent() && begin.getAsInt() < part.completed(read);
       List<?> ids = part.list(read).orElse(List.of());
       id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
       Reason found = Reason.of("%s found the records %s").formatted(part.describe(read), ids);
