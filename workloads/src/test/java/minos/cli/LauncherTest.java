@@ -258,6 +258,18 @@ class LauncherTest {
   }
 
   @Test
+  void checks_a_small_file_without_the_second_compiler_unless_it_has_options() throws Exception {
+    String check = unpack().resolve("bin/minos") + " check ";
+    write("small one", "x");
+    write("large", "x".repeat(3_000_000));
+
+    for (String rest : List.of("'small one'", "'small one' --check-budget=1h", "large", "opt")) {
+      String said = said(start("", "sh", "-c", check + rest));
+      assertEquals(rest.equals("'small one'"), said.contains("TieredStopAtLevel"), said);
+    }
+  }
+
+  @Test
   void takes_the_runtime_of_the_archive_unless_the_user_names_another() throws Exception {
     Path program = unpack();
     write("opt/minos/runtime/release", "JAVA_VERSION=\"25\"\n");
