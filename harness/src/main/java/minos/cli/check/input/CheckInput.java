@@ -75,7 +75,7 @@ public sealed interface CheckInput {
     if (argument.equals(INPUT)) {
       return List.of(new StandardInput());
     }
-    if (RunFolder.isAlias(argument) && !Files.exists(path)) {
+    if (!Files.exists(path) && RunFolder.isAlias(argument)) {
       return List.of(new RecordedRun(argument));
     }
     if (!Files.isDirectory(path)) {
