@@ -64,8 +64,7 @@ final class ChangeLog {
     changes.forEach((key, value) -> add(new Change(transaction, revision, key, value)));
     Integer other = changes.isEmpty() ? null : owners.putIfAbsent(revision, transaction);
     if (other != null) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY,
+      conflict(
           Reason.of("%s and %s have both made revision %d.")
               .formatted(part.describe(other), part.describe(transaction), revision),
           transaction,
@@ -82,10 +81,7 @@ final class ChangeLog {
         && !isWrite(part.f(change.source()))
         && !owners.containsKey(change.revision())
         && !mayBeDeleted(change.key(), change.source())) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY,
-          Reason.of(change.describe(part), ", which nobody made."),
-          change.source());
+      conflict(Reason.of(change.describe(part), ", which nobody made."), change.source());
       return;
     }
     Map<String, Change> same =
@@ -95,8 +91,7 @@ final class ChangeLog {
             .filter(it -> it.revision() != change.revision() || !it.key().equals(change.key()))
             .or(() -> same.values().stream().filter(it -> excludes(it, change, same)).findFirst());
     if (other.isPresent()) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY,
+      conflict(
           Reason.of("%s, but %s.").formatted(change.describe(part), other.get().describe(part)),
           change.source(),
           other.get().source());
@@ -114,15 +109,11 @@ final class ChangeLog {
   private boolean hasWriter(Change change, Object value) {
     Integer writer = writers.get(value);
     if (writer == null) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY,
-          Reason.of(change.describe(part), ", which nobody wrote."),
-          change.source());
+      conflict(Reason.of(change.describe(part), ", which nobody wrote."), change.source());
       return false;
     }
     if (part.isFailed(writer) || part.invoked(writer) > part.completed(change.source())) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY,
+      conflict(
           Reason.of("%s, although %s %s.")
               .formatted(
                   change.describe(part),
@@ -182,5 +173,9 @@ final class ChangeLog {
     return Optional.ofNullable(byKey.get(key))
         .map(it -> it.floorEntry(upTo))
         .map(Map.Entry::getValue);
+  }
+
+  private void conflict(Reason sentence, int refused, int... others) {
+    violations.add(Violations.Rule.ONE_HISTORY, sentence, refused, others);
   }
 }

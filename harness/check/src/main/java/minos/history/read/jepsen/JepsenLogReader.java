@@ -137,14 +137,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   }
 
   @Override
-  public void whole(byte[] bytes, int from, int length)
+  public void whole(byte[] bytes, int start, int all)
       throws IOException, MalformedHistoryException {
     line++;
-    read(bytes, from, length);
-  }
-
-  private void read(byte[] bytes, int start, int all)
-      throws IOException, MalformedHistoryException {
     if (LineReader.isBlank(bytes, start, all)) {
       return;
     }

@@ -93,11 +93,8 @@ public final class SessionTextReader {
 
   /** Combines the accesses into transactions, and adds these. */
   private void addAccesses() {
-    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
-      long number = transaction.getKey();
-      transactions.add(
-          sessionOf.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
-    }
+    accesses.forEach((number, steps) ->
+        transactions.add(sessionOf.getOrDefault(number, 0L), steps, number != ABORTED));
   }
 
   private void transactions(String line, long number) throws MalformedHistoryException {
