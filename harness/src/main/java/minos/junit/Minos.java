@@ -2,6 +2,7 @@ package minos.junit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -100,7 +101,7 @@ public final class Minos {
               + ", "
               + recorded.operations().size()
               + " calls\n"
-              + CheckReportText.details(verdict, true, Paint.NONE, COLUMNS));
+              + CheckReportText.details(verdict, Optional.empty(), true, Paint.NONE, COLUMNS));
     }
   }
 }

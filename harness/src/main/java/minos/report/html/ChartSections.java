@@ -61,7 +61,7 @@ final class ChartSections {
           "button", button.face(), "type", "button", "data-do", button.action(), "title", words);
     }
     markup.leaf("span", "", "id", "range", "class", "note").close();
-    ZoomChart.draw(timeline, markup);
+    new ZoomChart(timeline, markup).draw();
     markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
   }
 }

@@ -2,7 +2,6 @@ package minos.report.html;
 
 import static minos.report.picture.OperationSpan.seconds;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -35,7 +34,7 @@ final class ContradictionSection {
             timeline.spansOf(found.key()),
             found.excerpt(ROWS_MAX).stream().map(OperationSpan::index).collect(Collectors.toSet()),
             order,
-            found.refused().orElse(-1),
+            found.refused(),
             timeline.faultPeriods())
         .draw(markup);
     markup.leaf("h3", "Why no order is legal").open("ul");
@@ -64,8 +63,7 @@ final class ContradictionSection {
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     Html.headings(
         markup, (order.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
-    List<Long> indices = new ArrayList<>(order.keySet());
-    found.excerpt(ROWS_MAX).forEach(span -> row(markup, found, span, order, indices));
+    found.excerpt(ROWS_MAX).forEach(span -> row(markup, found, span, order));
     markup.close().close();
     if (found.core().size() > ROWS_MAX) {
       Html.note(
@@ -81,10 +79,9 @@ final class ContradictionSection {
       MarkupWriter markup,
       Contradiction found,
       OperationSpan span,
-      SequencedMap<Long, String> order,
-      List<Long> indices) {
-    boolean refused = found.refused().orElse(-1) == span.index();
-    int step = indices.indexOf(span.index()) + 1;
+      SequencedMap<Long, String> order) {
+    boolean refused = found.refused() == span.index();
+    int step = List.copyOf(order.keySet()).indexOf(span.index()) + 1;
     markup.open("tr", "class", refused ? "refused" : "agreed");
     if (!order.isEmpty()) {
       markup.leaf("td", step == 0 ? refused ? "✗" : "" : step, "class", "number");

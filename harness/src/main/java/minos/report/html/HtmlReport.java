@@ -9,7 +9,6 @@ import minos.report.html.chart.Html;
 import minos.report.html.chart.PageScript;
 import minos.report.html.chart.ZoomWindow;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.picture.ChartFrame;
 import minos.report.picture.TimeAxis;
 import minos.report.run.RunReport;
 import minos.report.run.Timeline;
@@ -53,7 +52,7 @@ public final class HtmlReport {
     if (offsets.isEmpty()) {
       return;
     }
-    TimeAxis axis = TimeAxis.whole(0, run.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
+    TimeAxis axis = TimeAxis.whole(0, run.end());
     markup.leaf("h2", "Clocks");
     markup.open("div", "class", "scroll");
     new ClockChart(offsets, run.faultPeriods(), axis).draw(markup);
@@ -94,9 +93,7 @@ public final class HtmlReport {
   /** Writes a table of names and values. */
   static void rows(MarkupWriter markup, Map<String, String> values) {
     markup.open("table", "class", "pairs");
-    values.forEach((name, value) -> {
-      markup.open("tr").leaf("td", name).leaf("td", value).close();
-    });
+    values.forEach((name, value) -> markup.open("tr").leaf("td", name).leaf("td", value).close());
     markup.close();
   }
 }

@@ -68,7 +68,7 @@ public record RunReport(
         periods,
         statistics,
         ReplicationStatistics.of(outcome.info(), statistics, spans),
-        Availability.of(spans, periods),
+        new Availability(spans, periods),
         new Surroundings(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
 

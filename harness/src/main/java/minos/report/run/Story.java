@@ -115,7 +115,7 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
   private static List<Event> operations(Timeline timeline, Contradiction found) {
     List<Event> events = new ArrayList<>();
     for (OperationSpan span : found.excerpt(OPERATIONS_MAX)) {
-      Kind kind = operationKind(span.index() == found.refused().orElse(-1));
+      Kind kind = operationKind(span.index() == found.refused());
       String at = span.node().isEmpty() ? "" : " at " + span.node();
       events.add(
           event(timeline, span.lastKnownTime(), kind, span.call() + at + ": " + span.result()));

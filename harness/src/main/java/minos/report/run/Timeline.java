@@ -34,14 +34,8 @@ public record Timeline(
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
   public long end() {
-    long end = 1;
-    for (OperationSpan span : spans) {
-      end = Math.max(end, span.lastKnownTime());
-    }
-    for (FaultPeriod fault : faultPeriods) {
-      end = Math.max(end, fault.to());
-    }
-    return end;
+    long ofSpans = spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
+    return faultPeriods.stream().mapToLong(FaultPeriod::to).reduce(ofSpans, Math::max);
   }
 
   public List<OperationSpan> spansOf(@Nullable Object key) {
@@ -55,7 +49,7 @@ public record Timeline(
   public String faultsAround(Contradiction found) {
     long refused =
         found.core().stream()
-            .filter(span -> span.index() == found.refused().orElse(-1))
+            .filter(span -> span.index() == found.refused())
             .mapToLong(OperationSpan::from)
             .findFirst()
             .orElse(found.from());

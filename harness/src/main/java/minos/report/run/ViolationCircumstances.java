@@ -41,8 +41,7 @@ public final class ViolationCircumstances {
     String fault =
         faults.stream()
             .filter(period ->
-                period.proof().proven()
-                    && period.overlaps(contradiction.from(), contradiction.seenNanos()))
+                period.proven() && period.overlaps(contradiction.from(), contradiction.seenNanos()))
             .map(FaultPeriod::family)
             .min(
                 Comparator.comparingInt(family ->
@@ -51,7 +50,7 @@ public final class ViolationCircumstances {
             .orElse("without a fault");
     return contradiction.core().stream()
         .filter(operation ->
-            operation.index() == contradiction.refused().orElse(-1) && !operation.node().isEmpty())
+            operation.index() == contradiction.refused() && !operation.node().isEmpty())
         .findFirst()
         .flatMap(operation -> role(operation.node(), operation.lastKnownTime(), nodes))
         .map(role -> fault + ", at " + role)

@@ -29,7 +29,10 @@ public final class Availability {
   /** The faults, ordered by start time. */
   private final List<FaultPeriod> faults;
 
-  private Availability(List<OperationSpan> spans, List<FaultPeriod> faults) {
+  /**
+   * @param spans ordered by start time
+   */
+  public Availability(List<OperationSpan> spans, List<FaultPeriod> faults) {
     this.faults = faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList();
     List<OperationSpan> ok = spans.stream().filter(span -> span.outcome() == Op.Type.OK).toList();
     began = ok.stream().mapToLong(OperationSpan::from).toArray();
@@ -46,13 +49,6 @@ public final class Availability {
       served[(int) (each / slice)] = true;
     }
     busy = busy(spans, slices);
-  }
-
-  /**
-   * @param spans ordered by start time
-   */
-  public static Availability of(List<OperationSpan> spans, List<FaultPeriod> faults) {
-    return new Availability(spans, faults);
   }
 
   /** How a fault affected clients. */

@@ -25,14 +25,11 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
 
   @Override
   public String toString() {
+    return outcomes(ok, fail, info) + " · " + keys + (keys == 1 ? " key" : " keys");
+  }
+
+  public static String outcomes(long ok, long fail, long info) {
     return String.format(
-        Locale.ROOT,
-        "%,d ops (%,d ok, %,d fail, %,d info) · %d %s",
-        ops(),
-        ok,
-        fail,
-        info,
-        keys,
-        keys == 1 ? "key" : "keys");
+        Locale.ROOT, "%,d ops (%,d ok, %,d fail, %,d info)", ok + fail + info, ok, fail, info);
   }
 }

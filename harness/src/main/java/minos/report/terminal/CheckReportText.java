@@ -70,17 +70,10 @@ public final class CheckReportText {
   }
 
   /**
-   * Formats the reasons for the verdict without a history, so that only the operations of the
-   * contradiction have times.
-   */
-  public static String details(Verdict verdict, boolean explain, Paint paint, int columns) {
-    return details(verdict, Optional.empty(), explain, paint, columns);
-  }
-
-  /**
    * The reasons for the verdict, and the contradiction if there is one.
    *
-   * @param history that was checked, whose times name its operations
+   * @param history that was checked, whose times name its operations; without it, only the
+   *     operations of the contradiction have times
    * @param explain whether to explain the contradiction step by step
    * @param columns maximum line width
    */

@@ -24,11 +24,6 @@ final class ContradictionText {
 
   private ContradictionText() {}
 
-  /** A table of all operations. */
-  static List<String> full(Contradiction found, Paint paint) {
-    return table(found, found.core(), paint);
-  }
-
   /**
    * A table of the operations around the one that fits no order.
    *
@@ -49,7 +44,8 @@ final class ContradictionText {
     return lines;
   }
 
-  private static List<String> table(Contradiction found, List<OperationSpan> shown, Paint paint) {
+  /** A table of some or all of the operations. */
+  static List<String> table(Contradiction found, List<OperationSpan> shown, Paint paint) {
     List<String> lines = new ArrayList<>();
     lines.add(
         (shown.size() < found.core().size()
@@ -64,7 +60,7 @@ final class ContradictionText {
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
       String line = INDENT + table.get(i + 1);
-      boolean refused = found.refused().orElse(-1) == shown.get(i).index();
+      boolean refused = found.refused() == shown.get(i).index();
       lines.add(refused ? paint.refused(line + "   <- fits no order") : line);
     }
     return lines;

@@ -108,7 +108,7 @@ public final class TerminalReport {
     List<String> lines = new ArrayList<>(List.of(Paint.harmless(VerdictLine.of(run)), ""));
     Reasons.in(run.verdict().reasons()).forEach(it -> lines.add(Paint.harmless(run.timed(it))));
     lines.add("");
-    lines.addAll(ContradictionText.full(found, Paint.NONE));
+    lines.addAll(ContradictionText.table(found, found.core(), Paint.NONE));
     lines.addAll(faults(run, found, UNBROKEN));
     lines.add("");
     lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));

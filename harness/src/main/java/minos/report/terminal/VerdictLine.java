@@ -14,6 +14,7 @@ import minos.fault.Fault;
 import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
+import minos.report.statistics.OperationCounts;
 import minos.report.statistics.OperationStatistics;
 import minos.run.Test;
 
@@ -78,6 +79,7 @@ public final class VerdictLine {
   /** The line without its first part, the verdict. */
   public static String details(RunReport run) {
     Test test = run.test();
+    OperationStatistics ops = run.statistics();
     String key =
         run.contradiction().map(Contradiction::key).map(failing -> " key " + failing).orElse("");
     String flaws =
@@ -100,7 +102,9 @@ public final class VerdictLine {
             flaws,
             faults,
             test.seed(),
-            isNotLoaded(run) ? "" : " · " + counts(run.statistics()));
+            isNotLoaded(run)
+                ? ""
+                : " · " + OperationCounts.outcomes(ops.ok(), ops.fail(), ops.info()));
   }
 
   /**
@@ -134,15 +138,5 @@ public final class VerdictLine {
     String shown =
         program.length() > PROGRAM_MAX ? program.substring(0, PROGRAM_MAX) + "..." : program;
     return shown.isEmpty() ? deployment.system() : deployment.system() + " " + shown;
-  }
-
-  static String counts(OperationStatistics figures) {
-    return String.format(
-        Locale.ROOT,
-        "%,d ops (%,d ok, %,d fail, %,d info)",
-        figures.ops(),
-        figures.ok(),
-        figures.fail(),
-        figures.info());
   }
 }

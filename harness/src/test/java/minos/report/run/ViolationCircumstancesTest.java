@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import minos.check.proof.Reason;
 import minos.fault.FaultExposure;
 import minos.history.Op;
@@ -36,7 +35,7 @@ class ViolationCircumstancesTest {
     return new Contradiction(
         1L,
         List.of(write, read),
-        OptionalLong.of(2),
+        2,
         "stale read",
         "",
         Reason.of(),

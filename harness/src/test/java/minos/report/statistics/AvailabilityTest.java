@@ -96,7 +96,7 @@ class AvailabilityTest {
   }
 
   private Availability progress(FaultPeriod... faults) {
-    return Availability.of(spans, List.of(faults));
+    return new Availability(spans, List.of(faults));
   }
 
   private static FaultPeriod fault(long from, long to) {

@@ -38,7 +38,7 @@ class LongContradictionTest {
     Contradiction found = run.contradiction().orElseThrow();
 
     assertEquals(BEFORE + 1, found.core().size());
-    assertEquals(found.refused().orElseThrow(), found.core().getLast().index());
+    assertEquals(found.refused(), found.core().getLast().index());
   }
 
   @Test

@@ -60,7 +60,7 @@ public final class ChartFrame {
   /** Draws fault bands, with labels at the top as far as they fit. */
   public static void bands(
       MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
-    double labelled = axis.left();
+    double labelled = LEFT;
     List<Integer> rows = rows(faults);
     for (int i = 0; i < faults.size(); i++) {
       Band fault = faults.get(i);
@@ -72,16 +72,7 @@ public final class ChartFrame {
       markup.open("g", "class", look(fault, rows));
       markup.leaf("title", fault.label());
       double y = rows.isEmpty() ? top : top + 12 + rows.get(i) * STRIP_HEIGHT;
-      markup.empty(
-          "rect",
-          "x",
-          left,
-          "y",
-          y,
-          "width",
-          width,
-          "height",
-          rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
+      Svg.rect(markup, left, y, width, rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
       double textLeft = Math.max(left + 3, labelled);
       int fits = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
       if (textLeft < left + Math.max(width, 60) && fits > 4) {

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import minos.check.Counterexample;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the object, or null if there is only one
  * @param core its operations, ordered by start time
- * @param refused index of the operation that fits no order of the others, if there is a single one
+ * @param refused index of the operation that fits no order of the others
  * @param rule name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
  * @param keyedSentence the same with the key, if there is one: {@code stale read on key 3: ...}
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Contradiction(
     @Nullable Object key,
     List<OperationSpan> core,
-    OptionalLong refused,
+    long refused,
     String rule,
     String sentence,
     Reason keyedSentence,
@@ -75,7 +74,7 @@ public record Contradiction(
       return core;
     }
     int at = 0;
-    while (at < core.size() - 1 && core.get(at).index() != refused.orElse(-1)) {
+    while (at < core.size() - 1 && core.get(at).index() != refused) {
       at++;
     }
     // Earlier operations explain more than later ones.
@@ -87,7 +86,7 @@ public record Contradiction(
     return new Contradiction(
         counterexample.refused().key(),
         counterexample.core().stream().map(OperationSpan::of).toList(),
-        OptionalLong.of(counterexample.refused().invocation().index()),
+        counterexample.refused().invocation().index(),
         counterexample.certificate().rule(),
         counterexample.sentence(),
         ViolationExplainer.sentence(counterexample.certificate(), counterexample.refused().key()),

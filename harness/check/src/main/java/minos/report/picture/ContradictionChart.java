@@ -21,7 +21,7 @@ import minos.report.picture.TimeAxis.Interval;
  * @param spans operations on this object, ordered by start time
  * @param core indices of the operations in the contradiction
  * @param order the longest legal order: indices of its operations, with the state after each
- * @param refused index of the operation that fits no order, or -1
+ * @param refused index of the operation that fits no order
  */
 public record ContradictionChart(
     List<OperationSpan> spans,
@@ -31,7 +31,6 @@ public record ContradictionChart(
     List<? extends ChartFrame.Band> faults) {
   private static final int DRAWN_MAX = 300;
   private static final int IN_IMAGE_MAX = 40;
-  private static final int FIRST_SHOWN = 24;
   private static final int LANES_MAX = 40;
   private static final double LANE_HEIGHT = 28;
   private static final double BAR_HEIGHT = 19;
@@ -49,13 +48,9 @@ public record ContradictionChart(
     List<OperationSpan> drawn = drawn(axis);
     Map<Integer, Integer> lanes = lanes(drawn);
     markup.open("div", "class", "scroll");
-    markup.open(
-        "svg",
-        "viewBox",
-        "0 0 " + (int) ChartFrame.WIDTH + " " + (int) height(lanes),
-        "role",
-        "img",
-        "aria-label",
+    Svg.open(
+        markup,
+        height(lanes),
         "Operations by process over time; the table above has the same data");
     lanes(markup, axis, drawn, lanes);
     markup.close().close();
@@ -70,7 +65,7 @@ public record ContradictionChart(
             spans,
             spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
             found.details().order().get(),
-            found.refused().orElse(-1),
+            found.refused(),
             faults)
         .file();
   }
@@ -143,13 +138,12 @@ public record ContradictionChart(
   }
 
   private TimeAxis axis() {
-    List<OperationSpan> inFocus =
-        core.isEmpty()
-            ? spans.subList(0, Math.min(FIRST_SHOWN, spans.size()))
-            : spans.stream().filter(span -> core.contains(span.index())).toList();
     List<Interval> intervals =
-        inFocus.stream().map(span -> new Interval(span.from(), span.lastKnownTime())).toList();
-    return TimeAxis.around(intervals, ChartFrame.LEFT, ChartFrame.RIGHT);
+        spans.stream()
+            .filter(span -> core.contains(span.index()))
+            .map(span -> new Interval(span.from(), span.lastKnownTime()))
+            .toList();
+    return TimeAxis.around(intervals);
   }
 
   /** The operations to draw: all of the contradiction, and others up to a limit. */
@@ -237,9 +231,7 @@ public record ContradictionChart(
     if (span.index() == refused) {
       return "op " + outcome + " refused";
     }
-    return core.isEmpty() || core.contains(span.index())
-        ? "op " + outcome
-        : "op " + outcome + " dim";
+    return core.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";
   }
 
   public static String label(OperationSpan span) {
@@ -272,7 +264,7 @@ public record ContradictionChart(
         + spans.stream().map(OperationSpan::process).distinct().count()
         + " processes."
         + " Filled: ok. Hatched, open at the end (?): unknown. Dashed outline (✗): fail."
-        + (refused >= 0 ? " Thick red outline: the operation that fits no order." : "")
+        + " Thick red outline: the operation that fits no order."
         + (order.isEmpty() ? "" : " Numbered points: the longest legal order.");
   }
 }

@@ -77,9 +77,7 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   /** The invocation as text: {@code write 3}, {@code read}, {@code cas [1, 2]}. */
   public String call() {
     Object argument = invoked.value();
-    return argument == null
-        ? invoked.f()
-        : invoked.f() + " " + shortened(OperationFormatter.value(argument));
+    return argument == null ? invoked.f() : invoked.f() + " " + text(argument);
   }
 
   /** The completion as text: {@code ok 3}, {@code fail}, {@code info: timeout}. */
@@ -90,7 +88,7 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
     Object error = ended.extra().get("error");
     String cause = error == null ? "" : ": " + shortened(error);
     return switch (ended.type()) {
-      case OK -> isInformative(ended.value()) ? "ok " + resultText(ended) : "ok";
+      case OK -> isInformative(ended.value()) ? "ok " + text(ended.value()) : "ok";
       case FAIL -> "fail" + cause;
       case INFO, INVOKE -> "info" + cause;
     };
@@ -112,8 +110,8 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
         || Set.of("read", "get", "dequeue").contains(invoked.f());
   }
 
-  private static String resultText(Op op) {
-    return shortened(OperationFormatter.value(op.value()));
+  private static String text(@Nullable Object value) {
+    return shortened(OperationFormatter.value(value));
   }
 
   private static String shortened(Object value) {

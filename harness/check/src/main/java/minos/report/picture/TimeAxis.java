@@ -23,15 +23,16 @@ public record TimeAxis(List<Piece> pieces) {
   /** A period in nanoseconds. */
   public record Interval(long from, long to) {}
 
-  public static TimeAxis whole(long from, long to, double left, double right) {
-    return new TimeAxis(List.of(new Piece(from, Math.max(to, from + 1), left, right, false)));
+  public static TimeAxis whole(long from, long to) {
+    return new TimeAxis(
+        List.of(new Piece(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));
   }
 
   /**
    * Creates an axis that shows these intervals and some time around them, and leaves out long
    * periods between them.
    */
-  static TimeAxis around(List<Interval> intervals, double left, double right) {
+  static TimeAxis around(List<Interval> intervals) {
     long begin = intervals.stream().mapToLong(Interval::from).min().orElse(0);
     long end = Math.max(begin + 1, intervals.stream().mapToLong(Interval::to).max().orElse(1));
     long gapMin = (long) ((end - begin) * CUT_SHARE_MIN);
@@ -43,7 +44,7 @@ public record TimeAxis(List<Piece> pieces) {
         shown.stream()
             .map(each -> new Interval(Math.max(0, each.from() - margin), each.to() + margin))
             .toList();
-    return laidOut(padded, left, right);
+    return laidOut(padded);
   }
 
   private static List<Interval> merged(List<Interval> intervals, long gapMin) {
@@ -61,11 +62,11 @@ public record TimeAxis(List<Piece> pieces) {
     return merged;
   }
 
-  private static TimeAxis laidOut(List<Interval> shown, double left, double right) {
+  private static TimeAxis laidOut(List<Interval> shown) {
     double drawn = Math.max(1, shown.stream().mapToLong(each -> each.to() - each.from()).sum());
-    double perNano = (right - left - CUT_WIDTH * (shown.size() - 1)) / drawn;
+    double perNano = (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / drawn;
     List<Piece> pieces = new ArrayList<>();
-    double x = left;
+    double x = ChartFrame.LEFT;
     for (Interval each : shown) {
       if (!pieces.isEmpty()) {
         pieces.add(new Piece(pieces.getLast().to(), each.from(), x, x + CUT_WIDTH, true));
@@ -84,10 +85,6 @@ public record TimeAxis(List<Piece> pieces) {
 
   public long to() {
     return pieces.getLast().to();
-  }
-
-  public double left() {
-    return pieces.getFirst().left();
   }
 
   public double right() {

@@ -5,6 +5,7 @@ import java.util.Locale;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.ChartFrame;
+import minos.report.picture.Svg;
 import minos.report.picture.TimeAxis;
 import minos.results.logs.ClockOffsets;
 import minos.results.logs.ClockOffsets.Reading;

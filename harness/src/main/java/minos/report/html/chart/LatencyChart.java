@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
 import minos.report.picture.OperationSpan;
+import minos.report.picture.Svg;
 import minos.report.picture.TimeAxis;
 import minos.time.Durations;
 
@@ -66,11 +68,11 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
    */
   private Map<Op.Type, StringBuilder> cells(List<OperationSpan> answered, Scale scale) {
     Map<Op.Type, int[][]> grids = new EnumMap<>(Op.Type.class);
-    double width = (axis.right() - axis.left()) / COLUMNS;
+    double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
     double height = (bottom - top) / ROWS;
     int[][] all = new int[COLUMNS][ROWS];
     for (OperationSpan span : answered) {
-      int column = (int) ((axis.x(span.from()) - axis.left()) / width);
+      int column = (int) ((axis.x(span.from()) - ChartFrame.LEFT) / width);
       int row = (int) ((scale.y(span.latency()) - top) / height);
       int[][] grid = grids.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS][ROWS]);
       grid[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
@@ -92,7 +94,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
       for (int row = 0; row < ROWS; row++) {
         int count = grid[column][row];
         if (count > 0 && all[column][row] / count < sharesMax) {
-          double x = axis.left() + column * width;
+          double x = ChartFrame.LEFT + column * width;
           double y = top + (row + 0.5) * height;
           path.append(String.format(Locale.ROOT, "M%.1f %.1fh%.1f", x, y, width));
         }

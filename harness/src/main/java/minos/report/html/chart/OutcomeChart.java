@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
 import minos.report.picture.OperationSpan;
+import minos.report.picture.Svg;
 import minos.report.picture.TimeAxis;
 
 /**
@@ -57,8 +59,8 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   }
 
   private String column(int number, double above, double height) {
-    double width = (axis.right() - axis.left()) / COLUMNS;
-    double x = axis.left() + number * width;
+    double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
+    double x = ChartFrame.LEFT + number * width;
     double y = bottom - above;
     return String.format(
         Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - 0.6, height);

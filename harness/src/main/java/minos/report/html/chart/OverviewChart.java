@@ -2,6 +2,7 @@ package minos.report.html.chart;
 
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.ChartFrame;
+import minos.report.picture.Svg;
 import minos.report.picture.TimeAxis;
 import minos.report.run.Timeline;
 
@@ -15,7 +16,7 @@ public final class OverviewChart {
   private OverviewChart() {}
 
   public static void draw(Timeline timeline, MarkupWriter markup) {
-    TimeAxis axis = TimeAxis.whole(0, timeline.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
+    TimeAxis axis = TimeAxis.whole(0, timeline.end());
     Svg.open(
         markup,
         BOTTOM + 22,

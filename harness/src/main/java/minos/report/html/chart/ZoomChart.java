@@ -22,6 +22,7 @@ import minos.report.picture.Contradiction;
 import minos.report.picture.ContradictionChart;
 import minos.report.picture.LabelSpace;
 import minos.report.picture.OperationSpan;
+import minos.report.picture.Svg;
 import minos.report.picture.TimeAxis;
 import minos.report.run.NodeStates;
 import minos.report.run.Timeline;
@@ -64,11 +65,11 @@ public final class ZoomChart {
   /** Faults overlap, so the label of each begins where the one before ends. */
   private double faultLabelsEnd;
 
-  private ZoomChart(Timeline timeline, MarkupWriter markup) {
+  public ZoomChart(Timeline timeline, MarkupWriter markup) {
     this.timeline = timeline;
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
-    axis = TimeAxis.whole(window.from(), window.to(), ChartFrame.LEFT, ChartFrame.RIGHT);
+    axis = TimeAxis.whole(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
     ofKey = spans.size();
     List<OperationSpan> near = nearest(spans, window);
@@ -90,10 +91,6 @@ public final class ZoomChart {
         LABEL_HEIGHT + (faultRows.isEmpty() ? 0 : ChartFrame.STRIPS_MAX * ChartFrame.STRIP_HEIGHT);
     lanesTop = nodesTop + timeline.nodes().size() * NODE_HEIGHT + 8;
     bottom = lanesTop + lanes.size() * LANE_HEIGHT;
-  }
-
-  public static void draw(Timeline timeline, MarkupWriter markup) {
-    new ZoomChart(timeline, markup).draw();
   }
 
   /**
@@ -126,7 +123,7 @@ public final class ZoomChart {
     return Objects.requireNonNull(lanes.get(client(span)));
   }
 
-  private void draw() {
+  public void draw() {
     markup.open("div", "class", "scroll");
     List<Object> attributes = new ArrayList<>(List.of("id", "zoom"));
     attributes.addAll(List.of("data-left", ChartFrame.LEFT, "data-right", ChartFrame.RIGHT));
@@ -223,7 +220,7 @@ public final class ZoomChart {
       return outcome;
     }
     Contradiction found = timeline.contradiction().get();
-    boolean refused = found.refused().orElse(-1) == span.index();
+    boolean refused = found.refused() == span.index();
     boolean core = found.core().stream().anyMatch(one -> one.index() == span.index());
     return refused ? outcome + " core refused" : core ? outcome + " core" : outcome + " dim";
   }
@@ -248,8 +245,8 @@ public final class ZoomChart {
   }
 
   private void bar(long from, long to, double top, double height) {
-    double left = from < axis.from() ? axis.left() - 4 : axis.x(from);
-    double right = to > axis.to() ? axis.right() + 4 : axis.x(to);
+    double left = from < axis.from() ? ChartFrame.LEFT - 4 : axis.x(from);
+    double right = to > axis.to() ? ChartFrame.RIGHT + 4 : axis.x(to);
     if (shows(from, to)) {
       Svg.rect(markup, left, top, Math.max(2, right - left), height);
     } else {
@@ -274,7 +271,7 @@ public final class ZoomChart {
       String beside = BarLabel.ofOperation(label, BESIDE_MAX);
       double width = beside.length() * CHARACTER_WIDTH;
       double right = axis.x(span.waitedUntil()) + 6;
-      double x = right + width > axis.right() ? left - 6 - width : right;
+      double x = right + width > ChartFrame.RIGHT ? left - 6 - width : right;
       if (labels.take(lane, x, x + width)) {
         markup.leaf("text", beside, "x", x, "y", y, "class", "over");
       }

@@ -50,7 +50,7 @@ public record ZoomWindow(long from, long to) {
   }
 
   private static Optional<ZoomWindow> slowestRecovery(Timeline timeline) {
-    Availability availability = Availability.of(timeline.spans(), timeline.faultPeriods());
+    Availability availability = new Availability(timeline.spans(), timeline.faultPeriods());
     ToLongFunction<FaultPeriod> recoveryNanos =
         fault -> availability.impactOf(fault).nanosToFirstOk().orElse(timeline.end() - fault.to());
     return timeline.faultPeriods().stream()

@@ -32,12 +32,7 @@ class ChartFrameTest {
     MarkupWriter markup = new MarkupWriter();
     markup.open("svg");
 
-    ChartFrame.bands(
-        markup,
-        TimeAxis.whole(0, 120_000_000_000L, ChartFrame.LEFT, ChartFrame.RIGHT),
-        faults(),
-        2,
-        100);
+    ChartFrame.bands(markup, TimeAxis.whole(0, 120_000_000_000L), faults(), 2, 100);
 
     assertApart(LABEL.matcher(markup.close().document()), 6);
   }
@@ -52,9 +47,11 @@ class ChartFrameTest {
             .toList();
     MarkupWriter markup = new MarkupWriter();
 
-    ZoomChart.draw(
-        new Timeline(sample.spans(), Optional.empty(), atOnce, List.of(), 10, OptionalLong.empty()),
-        markup);
+    new ZoomChart(
+            new Timeline(
+                sample.spans(), Optional.empty(), atOnce, List.of(), 10, OptionalLong.empty()),
+            markup)
+        .draw();
 
     assertApart(AT_THE_TOP.matcher(markup.document()), 3);
   }

@@ -1,15 +1,14 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.stream.Stream;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.picture.ChartFrame;
 
 /** Draws the shapes of charts. Further attributes follow as names and values in turn. */
 public final class Svg {
   private Svg() {}
 
   /** Opens a chart of the usual width. */
-  static void open(MarkupWriter markup, double height, String description, Object... more) {
+  public static void open(MarkupWriter markup, double height, String description, Object... more) {
     String box = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
     markup.open("svg", with(more, "viewBox", box, "role", "img", "aria-label", description));
   }
@@ -28,7 +27,7 @@ public final class Svg {
   }
 
   /** Draws a line across the chart, with its value on the left. */
-  static void gridLine(MarkupWriter markup, double y, String value) {
+  public static void gridLine(MarkupWriter markup, double y, String value) {
     line(markup, ChartFrame.LEFT, y, ChartFrame.RIGHT, y);
     text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
   }
