@@ -127,4 +127,16 @@ class LibraryRules {
           .should()
           .beAnnotatedWith(NullMarked.class)
           .because("NullAway checks only what is marked");
+
+  @ArchTest
+  static final ArchRule histories_in_memory_are_checked_without_Jackson =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "minos.check..", "minos.model..", "minos.report.picture..", "minos.library..")
+          .and()
+          .resideOutsideOfPackage("minos.check.knossos..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("com.fasterxml..", "minos.history.write..");
 }

@@ -56,7 +56,7 @@ class NoSilentGuessTest {
             + " ok 3",
         "| 254 | but cas takes [old, new], not 7 | 0 write 1; 0 cas 7; 1 read nil > ok 1",
         "| 254 | a read returns {a=1} | 0 write 1; 1 read nil > ok {:a 1}",
-        "| 2 | lacks the step [\"append\",1,2] | 0 txn [[:r 1 nil] [:append 1 2]] > ok [[:r 1 nil]"
+        "| 2 | lacks the step [append, 1, 2] | 0 txn [[:r 1 nil] [:append 1 2]] > ok [[:r 1 nil]"
             + " [:append 1 3]]",
         "| 0 | 2 keys | 0 txn [[:r 1 nil] [:append 2 2]] > ok [[:append 2 2] [:r 1 nil]]"
       })

@@ -32,7 +32,7 @@ class ReportedHistoriesTest {
         "--checks kafka maelstrom-kafka | 0 | results.edn agrees",
         "jepsen-kafka/history.edn | 1 | had failed",
         "--consistency read-committed registers-that-begin-with-0/history.edn | 1 | 12 keys",
-        "answer-lacks-steps/history.edn | 2 | lacks the step [\"w\",5,1]",
+        "answer-lacks-steps/history.edn | 2 | lacks the step [w, 5, 1]",
         "output-of-lein-test/run.log | 0 | 3 ops",
         "--lenient output-of-lein-test/run.log | 0 | 3 ops",
         "--consistency sequential sequential-of-a-linearizable/history.edn.gz | 0 | SEQUENTIAL",

@@ -1,12 +1,12 @@
 package minos.check.anomaly.transaction;
 
 import java.util.Optional;
+import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
 import minos.check.proof.Reference;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
-import minos.history.write.JsonLines;
 
 /** Looks at the steps of transactions, such as {@code ["r", "x", 3]}, across a whole history. */
 public final class TransactionSteps {
@@ -47,7 +47,8 @@ public final class TransactionSteps {
               Reason.of(
                       "Only a part of a transaction was checked: the completion at %s lacks the"
                           + " step %s of its invocation.")
-                  .formatted(Reference.Moment.at(index), JsonLines.value(values.get(asked[at]))));
+                  .formatted(
+                      Reference.Moment.at(index), OperationFormatter.value(values.get(asked[at]))));
         }
       }
     }
