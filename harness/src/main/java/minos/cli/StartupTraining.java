@@ -1,7 +1,6 @@
 package minos.cli;
 
 import java.util.List;
-import java.util.Map;
 import minos.check.search.ParallelLoop;
 
 /**
@@ -18,7 +17,7 @@ public final class StartupTraining {
   public static void main(String[] args) {
     StandaloneProcess.declare();
     StandardOutput output = StandardOutput.install();
-    Console console = Console.standard(Map.of());
+    Console console = Console.standard(System.getenv());
     InstalledExtensions extensions = InstalledExtensions.installed();
     for (String history : List.of(args).subList(1, args.length)) {
       Main.execute(console, extensions, "check", history);

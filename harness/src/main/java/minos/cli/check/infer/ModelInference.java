@@ -73,7 +73,7 @@ public final class ModelInference {
     if (!columns.hasRealTime()) {
       return Isolation.named("strong-session-serializable");
     }
-    List<Call> calls = sample(columns);
+    List<Call> calls = columns.values().hasNestedLists() ? sample(columns) : List.of();
     if (calls.isEmpty() || !calls.stream().allMatch(ModelInference::isTransaction)) {
       return Optional.empty();
     }
