@@ -44,8 +44,8 @@ public record RecordedTimes(long zero, long apart) {
   }
 
   public OperationSpan of(OperationSpan recorded) {
-    Op end = recorded.ended();
-    return new OperationSpan(of(recorded.invoked()), end == null ? null : of(end));
+    Op ended = recorded.ended();
+    return new OperationSpan(of(recorded.invoked()), ended == null ? null : of(ended));
   }
 
   private Op of(Op op) {

@@ -93,8 +93,11 @@ public final class SessionTextReader {
 
   /** Combines the accesses into transactions, and adds these. */
   private void addAccesses() {
-    accesses.forEach((number, steps) ->
-        transactions.add(sessionOf.getOrDefault(number, 0L), steps, number != ABORTED));
+    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
+      long number = transaction.getKey();
+      transactions.add(
+          sessionOf.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
+    }
   }
 
   private void transactions(String line, long number) throws MalformedHistoryException {
