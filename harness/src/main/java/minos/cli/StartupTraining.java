@@ -15,7 +15,6 @@ public final class StartupTraining {
    *     histories
    */
   public static void main(String[] args) {
-    StandaloneProcess.declare();
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     InstalledExtensions extensions = InstalledExtensions.installed();
@@ -31,6 +30,8 @@ public final class StartupTraining {
       Main.execute(
           console, extensions, "run", "--in=sim", "--time=3s", "--seed=1", "--results", args[0]);
     }
+    // Only now, or the run above would write a summary into the job of a user on GitHub.
+    StandaloneProcess.declare();
     Main.exit(output.exitCode(0, console));
   }
 }
