@@ -2,6 +2,7 @@
 # cut off. So clients read the new value from one server, and later the old one from the primary. A replica that is cut off itself
 # answers with old values. Each operation is one transaction; Minos neither caches nor retries. The report shows the same cause with
 # larger transactions: primary and replicas do not agree on when a transaction becomes visible.
+# That needs no fault; a partition only makes it likely.
 description: postgresql.yaml
 promise: isolation, and commits that wait for a replica
 versions:
@@ -21,5 +22,4 @@ bugs:
     shows: [stale read, reads that exclude each other, no order]
     report: https://jepsen.io/analyses/amazon-rds-for-postgresql-17.4
     run: {workload: read-write, nodes: 3, faults: partition-halves, time: 30s, keys: 2}
-    needs: partition
     clean: {run: {nodes: 1, faults: none}}

@@ -1,5 +1,5 @@
-# The master confirms a synchronous write when one of its replicas has it. Another replica, such as one that a partition has cut off,
-# answers with the old value. Version 2.11 has transactions that ask a majority.
+# The master confirms a synchronous write when one of its replicas has it. Another replica answers with the old value.
+# That needs no fault; a partition only makes it likely. Version 2.11 has transactions that ask a majority.
 description: tarantool.yaml
 promise: a confirmed write is on a majority of the servers
 versions:
@@ -12,5 +12,4 @@ bugs:
     fixed: "2.11"
     report: https://github.com/tarantool/tarantool/issues/6707
     run: {workload: read-write, nodes: 3, faults: partition-followers, set: reads-after-write=4, time: 30s, rate: 20, keys: 2}
-    needs: partition
     clean: {version: 2.6.0-master}
