@@ -95,8 +95,14 @@ class InferredVerdictTest {
             + " read nil > ok {}",
         "| 0 | bank | 1 read nil > ok {0 5 1 8}; 0 transfer {:from 0 :to 1 :amount 1}; 1 read nil >"
             + " ok {0 4 1 9}",
+        "| 1 | an account has the id nil | 1 read nil > ok {0 5 nil 0}; 0 transfer {:from 0 :to 1"
+            + " :amount 1}; 1 read nil > ok {0 4 1 1 nil 0}",
         "| 2 | reads that find the record | 1 read nil > ok []; 0 upsert nil > ok 7",
         "| 2 | ignores what cas returns | 0 write 1 > ok 1; 0 cas [1 2] > ok 0; 0 read nil > ok 2",
+        "| 2 | may mean that it was refused | 0 write 1; 0 cas [1 2] > ok 1; 0 cas [7 3] > ok 0",
+        "--model cas-register | 1 | nobody had written 7 | 0 write 1; 0 cas [7 3] > ok 0",
+        "| 1 | nobody had written 7 | 0 write 1; 0 cas [7 3] > ok 1",
+        "| 1 | nobody had written 7 | 0 write 1; 0 cas [1 2] > ok 2; 0 cas [7 0] > ok 0",
         "| 0 | upsert | 0 upsert nil > ok 7; 1 read nil > ok [7]",
         "| 2 | add-returns-count | 0 inc nil > ok 0; 0 inc nil > ok 0; 1 read nil > ok 2",
         "| 2 | UNKNOWN | 0 put 0; 0 put 1 > ok 0; 0 put 2 > ok 0; 1 get nil > ok 2",

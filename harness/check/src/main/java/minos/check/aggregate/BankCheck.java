@@ -1,10 +1,10 @@
 package minos.check.aggregate;
 
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +56,9 @@ final class BankCheck {
         total.ifPresentOrElse(
             expected -> compare(read, BigDecimal.valueOf(expected)),
             () -> first.ifPresent(before -> compare(read, before)));
+      }
+      if (balances(read).containsKey("nil")) {
+        wrong(read, "an account has the id nil");
       }
       first.ifPresent(before -> accounts.accept(read, before));
     }
@@ -118,7 +121,7 @@ final class BankCheck {
       case null -> Map.of();
       case Map<?, ?> balances -> balances;
       case List<?> balances -> {
-        Map<Integer, @Nullable Object> byPlace = new TreeMap<>();
+        Map<Integer, @Nullable Object> byPlace = new LinkedHashMap<>();
         balances.forEach(balance -> byPlace.put(byPlace.size(), balance));
         yield byPlace;
       }

@@ -62,6 +62,16 @@ public record IgnoredResults(Columns columns) {
             name.equals("unique-ids") ? ofOk(call -> call.result() == null) : Optional.empty());
   }
 
+  /** A cas that returned 0 where each returns 0 or 1, as a script of Redis does for no and yes. */
+  public Optional<String> ofRefusedCas() {
+    Predicate<Call> isCas = call -> call.f().equals("cas");
+    Predicate<Call> isNo = call -> Long.valueOf(0).equals(call.result());
+    Predicate<Call> isYes = call -> Long.valueOf(1).equals(call.result());
+    return ofUpdates(isCas.and(isNo).negate())
+        .filter(what -> ofOk(isCas.and(isNo.or(isYes).negate())).isEmpty())
+        .map(what -> what + ", which may mean that it was refused: record that as fail");
+  }
+
   private Optional<String> ofOk(Predicate<Call> isIgnored) {
     return first(
         IntStream.range(0, columns.size())

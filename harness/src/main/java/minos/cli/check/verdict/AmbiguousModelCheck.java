@@ -60,13 +60,14 @@ public final class AmbiguousModelCheck {
         : undecided(all, choices);
   }
 
-  /** The result, or unknown if it is valid only by a guess that all the choices share. */
+  /** The result, or unknown if it rests on a guess that all the choices share. */
   private static Result confirmed(Result result, Columns columns, List<ChosenChecker> choices) {
     AssumedModel model = result.choice().model();
     IgnoredResults ignored = new IgnoredResults(columns);
+    boolean isValid = validity(result) == Validity.VALID;
     Optional<String> doubt =
-        validity(result) != Validity.VALID
-            ? Optional.empty()
+        !isValid
+            ? doubtOfViolation(result, ignored)
             : switch (model.source()) {
               case ASKED, JEPSEN, RUN -> Optional.empty();
               case WORKLOAD ->
@@ -86,12 +87,19 @@ public final class AmbiguousModelCheck {
       return result;
     }
     String reason =
-        "Minos inferred %s, which found no violation, but %s. If it is right all the same, add %s %1$s; minos list has others."
-            .formatted(model.name(), doubt.get(), model.option());
+        "Minos inferred %s, which found %s violation, but %s. If it is right all the same, add %s %1$s; minos list has others."
+            .formatted(model.name(), isValid ? "no" : "a", doubt.get(), model.option());
     return new Result(
         result.choice(),
-        result.checkResult().with(valid -> Verdict.unknown(valid.checker(), reason)),
+        result.checkResult().with(guessed -> Verdict.unknown(guessed.checker(), reason)),
         false);
+  }
+
+  private static Optional<String> doubtOfViolation(Result result, IgnoredResults ignored) {
+    AssumedModel model = result.choice().model();
+    return validity(result) == Validity.INVALID && model.source() == AssumedModel.Source.OPERATIONS
+        ? ignored.ofRefusedCas().filter(what -> ignored.ofModel(model.name()).isPresent())
+        : Optional.empty();
   }
 
   private static Validity validity(Result decision) {
