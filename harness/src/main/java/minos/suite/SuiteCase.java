@@ -87,8 +87,10 @@ public record SuiteCase(
       return this;
     }
     Map<String, String> others = new LinkedHashMap<>(options);
-    others.put(SEED, Long.toString(Long.parseLong(option(SEED)) + missed * SEEDS_BETWEEN_ATTEMPTS));
-    return new SuiteCase(suite, name, others, expects, ifAvailable, where, store, attempts);
+    long seed = Long.parseLong(option(SEED)) + missed * SEEDS_BETWEEN_ATTEMPTS;
+    others.put(SEED, Long.toString(seed));
+    String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
+    return new SuiteCase(suite, renamed, others, expects, ifAvailable, where, store, attempts);
   }
 
   /**

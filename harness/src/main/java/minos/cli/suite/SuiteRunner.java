@@ -233,10 +233,11 @@ final class SuiteRunner {
       forecast.took(asked, attempt.times().wall());
     }
     CaseRunResult known = runs.withFirstSeen(attempt);
+    SuiteCase tried = asked.afterMissed(CaseReport.missed(progress.attempts(index)));
     progress.attempted(index, known);
     folder.append(new AttemptJson.Line(index, elapsed(), known));
     if (progress.shouldRetry(index)) {
-      printer.retrying(asked, known);
+      printer.retrying(tried, known);
       pending.addFirst(index);
     } else {
       finish(index, progress.outcome(index));

@@ -162,6 +162,14 @@ class SuiteCommandTest extends SuiteTestFolder {
         report().cases().getFirst().attempts().stream()
             .map(attempt -> attempt.command().orElseThrow().replaceFirst(".*--seed (\\d+).*", "$1"))
             .toList());
+    assertEquals(
+        List.of("1", "1001"),
+        result
+            .out()
+            .lines()
+            .filter(line -> line.startsWith("again"))
+            .map(line -> line.replaceFirst(".*seed (\\d+):.*", "$1"))
+            .toList());
   }
 
   @Test
