@@ -47,11 +47,12 @@ public record FaultPeriod(
   /**
    * What shows that a fault happened.
    *
+   * @param applicable whether it found something to hit; otherwise it needs no proof
    * @param proven whether there is evidence that it took effect
    * @param healed whether there is evidence that it was undone
    * @param lines what was observed
    */
-  public record Proof(boolean proven, boolean healed, List<String> lines) {}
+  public record Proof(boolean applicable, boolean proven, boolean healed, List<String> lines) {}
 
   private static final String POWER_LOSS = "power-loss";
 
@@ -70,7 +71,7 @@ public record FaultPeriod(
         fault.askedNanos(),
         Objects.requireNonNullElse(fault.appliedNanos(), fault.askedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
-        new Proof(fault.proven(), fault.healed(), evidence),
+        new Proof(!fault.hitNobody(), fault.proven(), fault.healed(), evidence),
         fault.exposure());
   }
 

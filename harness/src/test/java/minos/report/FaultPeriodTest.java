@@ -60,7 +60,13 @@ class FaultPeriodTest {
 
   private static String family(String kind) {
     return new FaultPeriod(
-            kind, kind, 0, 0, 1, new FaultPeriod.Proof(true, true, List.of()), FaultExposure.FULL)
+            kind,
+            kind,
+            0,
+            0,
+            1,
+            new FaultPeriod.Proof(true, true, true, List.of()),
+            FaultExposure.FULL)
         .family();
   }
 
@@ -112,7 +118,7 @@ class FaultPeriodTest {
         from,
         from,
         to,
-        new FaultPeriod.Proof(true, true, List.of()),
+        new FaultPeriod.Proof(true, true, true, List.of()),
         FaultExposure.FULL);
   }
 }

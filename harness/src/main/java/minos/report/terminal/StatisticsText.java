@@ -55,14 +55,16 @@ public final class StatisticsText {
 
   private static String family(String family, List<FaultPeriod> faults, Availability progress) {
     long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
+    long skipped = faults.stream().filter(fault -> !fault.proof().applicable()).count();
     long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
     List<FaultPeriod> apart = FaultPeriod.merged(faults);
     long nanos = apart.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
     return String.format(
         Locale.ROOT,
-        "%s: %d requested, %d proven, %d healed, active for %s; %s",
+        "%s: %d requested%s, %d proven, %d healed, active for %s; %s",
         family,
         faults.size(),
+        skipped == 0 ? "" : " (" + skipped + " not applicable)",
         proven,
         healed,
         readable(nanos),

@@ -119,7 +119,7 @@ class StoryTest {
         second * SECOND,
         second * SECOND,
         (second + 1) * SECOND,
-        new FaultPeriod.Proof(true, true, List.of("n1: GONE", LOSS.describe("n1"))),
+        new FaultPeriod.Proof(true, true, true, List.of("n1: GONE", LOSS.describe("n1"))),
         FaultExposure.FULL);
   }
 }

@@ -49,7 +49,7 @@ class ViolationCircumstancesTest {
         from,
         from,
         to,
-        new FaultPeriod.Proof(true, true, List.of()),
+        new FaultPeriod.Proof(true, true, true, List.of()),
         FaultExposure.FULL);
   }
 

@@ -106,7 +106,7 @@ class AvailabilityTest {
         from * MILLI,
         from * MILLI,
         to * MILLI,
-        new FaultPeriod.Proof(true, true, List.of()),
+        new FaultPeriod.Proof(true, true, true, List.of()),
         FaultExposure.FULL);
   }
 }

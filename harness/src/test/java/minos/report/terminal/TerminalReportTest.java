@@ -13,6 +13,10 @@ import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.read.HistoryReader;
@@ -103,6 +107,30 @@ class TerminalReportTest {
           line);
     }
     assertTrue(text.contains("repeat  ./minos run --in sim --faults partition,kill --seed 8123\n"));
+  }
+
+  @Test
+  void says_why_a_fault_without_a_target_is_not_proven() {
+    FaultRecord missed =
+        StoredFaults.record(
+            Fault.byLabel("kill-one").orElseThrow(),
+            FaultValue.Nodes.NOBODY,
+            1,
+            1L,
+            List.of(),
+            2L,
+            List.of(),
+            List.of(),
+            0,
+            0,
+            false);
+    RunReport run =
+        SampleReports.report(
+            new History(List.of()), Verdict.valid("linearizable"), List.of(missed));
+
+    String text = TerminalReport.of(run, Paint.NONE, 100, true);
+
+    assertTrue(text.contains("kill: 1 requested (1 not applicable), 0 proven"), text);
   }
 
   @Test

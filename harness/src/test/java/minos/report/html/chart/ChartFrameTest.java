@@ -67,7 +67,7 @@ class ChartFrameTest {
               from,
               from,
               from + 22_000_000_000L,
-              new FaultPeriod.Proof(true, true, List.of()),
+              new FaultPeriod.Proof(true, true, true, List.of()),
               FaultExposure.FULL);
         })
         .toList();
