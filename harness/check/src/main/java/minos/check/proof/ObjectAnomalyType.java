@@ -90,7 +90,7 @@ enum ObjectAnomalyType {
       it -> it.evidence() == Evidence.UNSEEN_WRITE,
       it ->
           Reason.of(
-                  "%s, although %s before that %s began. Nobody read that or a newer value, so the"
+                  "%s, although %s before that %s began. Nobody read that value, so the"
                       + " write may also be lost")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   OLDER_THAN_SEEN(

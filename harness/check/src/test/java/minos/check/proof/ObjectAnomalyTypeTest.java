@@ -129,14 +129,14 @@ class ObjectAnomalyTypeTest {
               new KeyValue(),
               "0 put 1, 0 ok, 0 delete, 0 ok, 1 get, 1 ok 1",
               "stale read: process 1 got 1 (ops 4-5), although process 0 deleted the value (ops"
-                  + " 2-3) before that get began. Nobody read that or a newer value, so the write"
+                  + " 2-3) before that get began. Nobody read that value, so the write"
                   + " may also be lost."),
           new Example(
               ObjectAnomalyType.STALE_READ_OR_LOST_WRITE,
               new Register(),
               "0 write 1, 0 ok, 1 read, 1 ok nil",
               "stale read: process 1 read nothing (ops 2-3), although process 0 wrote 1 (ops 0-1)"
-                  + " before that read began. Nobody read that or a newer value, so the write may"
+                  + " before that read began. Nobody read that value, so the write may"
                   + " also be lost."),
           new Example(
               ObjectAnomalyType.OLDER_THAN_SEEN,
