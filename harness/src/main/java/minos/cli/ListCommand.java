@@ -184,6 +184,9 @@ final class ListCommand implements Callable<Integer> {
     settings.put(
         WorkloadSettings.AVAILABILITY,
         "share of operations that must succeed: total, or a number from 0 to 1 (all workloads)");
+    settings.put(
+        WorkloadSettings.BALLAST,
+        "largest value of a described store's ballast: 1k to 1m, or off (1m under dense faults)");
     workloads.forEach(workload -> settings.putAll(workload.settings()));
     return settings;
   }

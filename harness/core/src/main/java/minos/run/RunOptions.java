@@ -141,7 +141,7 @@ public final class RunOptions {
               .help(
                   "Operations per second, over all clients; 0 for as many as possible (default:"
                       + " {default}). Under dense faults a limit, below which the rate follows the"
-                      + " store (default: 150)."));
+                      + " store (default: 150). Reads that check a change come on top."));
 
   public static final RunOption<Integer> KEYS =
       add(
