@@ -31,7 +31,7 @@ class KeptRunTest {
                 "--faults",
                 "none",
                 "--time",
-                "1s",
+                "6s", // a new server may need more than a second for its first answers
                 "--keep");
         MinosProcess doctor = doctorAfter(run)) {
       List<String> kept = InEngine.of(run.run());
