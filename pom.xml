@@ -41,10 +41,7 @@
     <!-- The same sources give the same jars; the launcher and the image rely on it. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!--
-      Tests that need a Docker engine, or thousands of sockets, run in verify only; -Dgroups=docker -DexcludedGroups= runs them alone.
-      Those that take ten seconds or more are tagged "long" and run with -Plong only.
-    -->
+    <!-- Tests that need a Docker engine, thousands of sockets, or ten seconds or more run with -Plong. -->
     <excludedGroups>docker,load,long</excludedGroups>
 
     <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
@@ -55,7 +52,6 @@
     <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
     <!-- Many tests wait for servers and clocks, so that several classes at a time are over much sooner, on two cores as well. -->
     <test.forks>2</test.forks>
-    <containers.phase>integration-test</containers.phase>
     <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
@@ -338,24 +334,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
-        <executions>
-          <execution>
-            <!-- Needs the packaged jars, and an engine: they skip themselves where none answers. -->
-            <id>docker</id>
-            <phase>${containers.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <!-- Not the property, or no test would run. -->
-              <excludedGroups>long</excludedGroups>
-              <groups>docker,load</groups>
-              <!-- They wait even more. -->
-              <forkCount>3</forkCount>
-              <reportNameSuffix>docker</reportNameSuffix>
-            </configuration>
-          </execution>
-        </executions>
         <configuration>
           <forkCount>${test.forks}</forkCount>
           <!-- The same on every machine; it begins with the longest class, that of the manual. -->
@@ -383,7 +361,7 @@
 
   <profiles>
     <profile>
-      <!-- In place of the quick tests: those that mvn verify leaves out, and those with containers. -->
+      <!-- In place of the quick tests: those that mvn verify leaves out. -->
       <id>long</id>
       <properties>
         <long.groups>long | docker | load</long.groups>
@@ -400,10 +378,17 @@
                 <phase>none</phase>
               </execution>
               <execution>
-                <id>docker</id>
+                <!-- Needs the packaged jars. Tests in containers skip themselves where no engine answers. -->
+                <id>long</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
                 <configuration>
                   <excludedGroups>alone,${long.skipped}</excludedGroups>
                   <groups>${long.groups}</groups>
+                  <!-- They wait even more. -->
+                  <forkCount>3</forkCount>
                   <reportNameSuffix>long</reportNameSuffix>
                 </configuration>
               </execution>
