@@ -29,7 +29,8 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
   }
 
   public static String outcomes(long ok, long fail, long info) {
+    // The same text as with Locale.ROOT, whose data Java would have to load first.
     return String.format(
-        Locale.ROOT, "%,d ops (%,d ok, %,d fail, %,d info)", ok + fail + info, ok, fail, info);
+        (Locale) null, "%,d ops (%,d ok, %,d fail, %,d info)", ok + fail + info, ok, fail, info);
   }
 }
