@@ -269,6 +269,7 @@ scenarios:
     faults: none
     time: 20s
     rate: 0
+    concurrency: 2
   - name: "known bug: clients read a new value from a replica, and later the old one from another server"
     system: "postgresql@15"
     workload: read-write

@@ -33,7 +33,7 @@ class DocNamesTest {
 
   private static final String OPTION = "(?<![\\w-])(--[a-z][a-z0-9-]*)";
 
-  /** Names in Java's library, in Jepsen, and in the histories of other recorders. */
+  /** Names in Java's library, in Jepsen, in stores, and in the histories of other recorders. */
   private static final Set<String> FOREIGN_CLASSES =
       Set.of(
           "ServiceLoader",
@@ -42,6 +42,7 @@ class DocNamesTest {
           "db/LogFiles",
           "db/Pause",
           "db/Primary",
+          "ReleasePredicateLocks",
           "ErrMaybe",
           "ErrNoKey",
           "ErrVersion");

@@ -85,14 +85,15 @@ final class BugPage {
     minos run --system %s
     ```
 
-    That is short for %s. %s is valid.
+    That is short for %s. %s%s is valid.
     """
         .formatted(
             capital(bug.known().violation()),
             store.system(bug.version()),
             code(bug.options()),
+            clean.options().isEmpty() ? "" : "With " + code(clean.options()) + ", ",
             clean.version().equals(bug.version())
-                ? "With " + code(clean.options()) + ", it"
+                ? "it"
                 : "`" + store.system(clean.version()) + "`");
   }
 
