@@ -72,7 +72,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
     if (thread.isEmpty()) {
       take(op);
     } else if (!waiting.offer(Optional.of(op))) {
-      ended = Optional.of("The live check could not keep up with the run.");
+      end("The live check could not keep up with the run.");
     }
   }
 
@@ -93,7 +93,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       }
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       LOG.error("the live check failed; the run continues without it", e);
-      ended = Optional.of("The live check failed: " + e + ".");
+      end("The live check failed: " + e + ".");
     }
   }
 
@@ -108,7 +108,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      ended = Optional.of("The live check was interrupted.");
+      end("The live check was interrupted.");
     }
   }
 
@@ -119,15 +119,12 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       return;
     }
     try {
-      if (thread.isPresent() && !isDone(thread.get())) {
-        ended =
-            Optional.of(
-                "The live check did not finish within %d s after the run."
-                    .formatted(rest.toSeconds()));
+      if (thread.isPresent()) {
+        await(thread.get());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      ended = Optional.of("The live check was interrupted.");
+      end("The live check was interrupted.");
     }
     verdict =
         Optional.of(
@@ -136,13 +133,17 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   }
 
   /** Waits for the thread to finish, and stops it when time is up. */
-  private boolean isDone(Thread checking) throws InterruptedException {
-    if (waiting.offer(Optional.empty()) && checking.join(rest)) {
-      return true;
+  private void await(Thread checking) throws InterruptedException {
+    if (!waiting.offer(Optional.empty()) || !checking.join(rest)) {
+      end("The live check did not finish within %d s after the run.".formatted(rest.toSeconds()));
+      monitor.stop();
+      checking.interrupt();
     }
-    monitor.stop();
-    checking.interrupt();
-    return false;
+  }
+
+  /** Keeps the first reason: a thread that is stopped for being late reports an interrupt, too. */
+  private synchronized void end(String why) {
+    ended = ended.or(() -> Optional.of(why));
   }
 
   private Verdict unfinished(String why) {
