@@ -91,7 +91,7 @@ final class BugPage {
             capital(bug.known().violation()),
             store.system(bug.version()),
             code(bug.options()),
-            clean.options().isEmpty() ? "" : "With " + code(clean.options()) + ", ",
+            clean.options().equals(bug.options()) ? "" : "With " + code(clean.options()) + ", ",
             clean.version().equals(bug.version())
                 ? "it"
                 : "`" + store.system(clean.version()) + "`");
