@@ -84,7 +84,9 @@ final class Cs3700Client implements Client {
         now.done.accept(new Completion(Op.Type.OK, value, Map.of("node", now.node)));
       }
       case "redirect" -> {
-        if (now.isRead() && leader.isPresent() && now.redirects < REDIRECTS_MAX) {
+        // Followers name a killed leader until the election; asking it would block this client.
+        boolean leaderRuns = leader.isPresent() && post.reaches(leader.get());
+        if (now.isRead() && leaderRuns && now.redirects < REDIRECTS_MAX) {
           ask(now.op, leader.get(), now.redirects + 1, now.done);
         } else {
           refused(now, "redirected to " + leader.orElse("no replica"));

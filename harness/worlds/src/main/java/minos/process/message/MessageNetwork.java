@@ -59,7 +59,7 @@ public final class MessageNetwork implements Network {
   /**
    * @param latency of messages between nodes; empty for that of a fast local network
    */
-  MessageNetwork(
+  public MessageNetwork(
       Time time, List<String> nodes, Optional<Latency> latency, long seed, MessageLog log) {
     this.time = time;
     this.nodes = nodes;
