@@ -14,7 +14,9 @@ import java.util.List;
 /** The packaged application, which starts as fast as the launcher makes it. */
 public final class PackagedMinos {
   public static final Path JAR = Path.of("target", "minos.jar").toAbsolutePath();
-  private static final Path CLASSES = JAR.resolveSibling("minos-tests.jsa");
+  private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
+  private static final Path CLASSES =
+      JAR.resolveSibling(HAS_AOT_CACHE ? "minos-tests.aot" : "minos-tests.jsa");
 
   private PackagedMinos() {}
 
@@ -23,7 +25,7 @@ public final class PackagedMinos {
     assertTrue(Files.exists(JAR), JAR + " is missing: mvn package makes it");
     archiveClasses();
     return words(
-        "-XX:SharedArchiveFile=" + CLASSES,
+        (HAS_AOT_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + CLASSES,
         "-Dminos.results=" + results,
         "-Dminos.suites=" + Path.of("suites").toAbsolutePath());
   }
@@ -54,9 +56,11 @@ public final class PackagedMinos {
             StandardOpenOption.WRITE)) {
       FileLock unused = lock.lock();
       if (CLASSES.toFile().lastModified() < JAR.toFile().lastModified()) {
-        List<String> training = words("-XX:ArchiveClassesAtExit=" + CLASSES, "-cp", JAR.toString());
+        String output = HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+        List<String> training = words(output + CLASSES, "-jar", JAR.toString());
+        // This runs in containers if there is an engine, whose client takes over a second to load.
         training.addAll(
-            List.of("minos.cli.StartupTraining", "target/training", "../docs/histories"));
+            List.of("run", "--nodes=1", "--time=1s", "--faults=none", "--results=target/training"));
         new ProcessBuilder(training)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
