@@ -154,8 +154,8 @@ class DocPagesTest {
     return switch (command) {
       case "./minos run --time 20s" -> command + " --in sim --seed 1";
 
-      case "./minos bench sim" -> command + " --runs 2 --time 5s";
-      case "./minos bench check" -> command + " --ops 1000";
+      case "./minos bench sim" -> command + " --runs 2 --twice 2 --time 5s";
+      case "./minos bench check" -> command + " --ops 1000 --seeds 2";
       case "./minos bench harness" -> command + " --ops 1000";
       case "./minos bench raft" -> command + " --seconds 1 --outstanding 8 --failover 1";
       default ->

@@ -200,16 +200,22 @@ class NotTestedRunTest {
     assertEquals("use --workload counter", notTested("add").remedy());
   }
 
+  /** Minos waits 40 s for a log, and each operation meanwhile starts a process. */
   @Test
   @Tag("long")
   void is_unknown_if_described_files_could_not_be_damaged() throws IOException {
     EmbeddedCommandLine.Result run =
-        run(
+        minos(
             IDLE
                 + "files: {log: '{data}/none'}\n"
                 + "faults: {backup: sleep .3}\n"
                 + "promises: {faults: [disk, custom]}",
-            "--nodes=3");
+            "run",
+            "--nodes=3",
+            "--time=2s",
+            "--rate=5",
+            "--seed=1",
+            "--set=ballast=off");
 
     assertEquals(ExitCode.UNKNOWN, run.exitCode(), run.text());
     assertTrue(notTested("damaged logs").isRequired());

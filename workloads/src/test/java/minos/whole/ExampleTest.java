@@ -68,6 +68,7 @@ class ExampleTest {
                 "--settings",
                 Files.writeString(folder.resolve("settings.xml"), settings()).toString(),
                 "-Dmaven.repo.local=" + folder.resolve("repository"),
+                "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "test")
             .directory(project.toFile())
             .redirectErrorStream(true)

@@ -142,7 +142,7 @@ class KilledRunTest {
                 "--fault-schedule",
                 "rotation",
                 "--fault-interval",
-                "16s",
+                "8s",
                 "--time",
                 "5m"));
     words.addAll(List.of(more));

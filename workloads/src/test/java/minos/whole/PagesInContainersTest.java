@@ -30,7 +30,7 @@ class PagesInContainersTest {
             .toList();
 
     for (DocPage.Example example : examples) {
-      String quick = example.command().replace("--time 60s", "--time 10s");
+      String quick = example.command().replaceFirst("--time \\d+s", "--time 7s");
       String[] words = quick.substring("./minos ".length()).split(" +");
       MinosProcess.Ended run = MinosProcess.complete(List.of(), results, Map.of(), words);
       assertEquals(0, run.exit(), run.said());
