@@ -41,8 +41,9 @@
     <!-- The same sources give the same jars; the launcher and the image rely on it. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Tests that need a Docker engine, thousands of sockets, or ten seconds or more run with -Plong. -->
-    <excludedGroups>docker,load,long</excludedGroups>
+    <!-- Tests that need a Docker engine, thousands of sockets, or ten seconds or more run with -Plong or -Palone. -->
+    <excludedGroups>docker,load,long,alone</excludedGroups>
+    <long.skipped>nightly</long.skipped>
 
     <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
     <test.timeout>10m</test.timeout>
@@ -361,11 +362,10 @@
 
   <profiles>
     <profile>
-      <!-- In place of the quick tests: those that mvn verify leaves out. -->
+      <!-- In place of the quick tests: the longer ones that can share the machine. -->
       <id>long</id>
       <properties>
         <long.groups>long | docker | load</long.groups>
-        <long.skipped>nightly</long.skipped>
       </properties>
       <build>
         <plugins>
@@ -398,7 +398,25 @@
       </build>
     </profile>
     <profile>
-      <!-- With long: no test is left out, random tests try ten times as many cases, and the jars of Javadoc are built. -->
+      <!-- In place of the quick tests: those that need the machine to themselves. All are in workloads, which is built last. -->
+      <id>alone</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- With long and alone: no test is left out, random tests try ten times as many cases, and the jars of Javadoc are built. -->
       <id>nightly</id>
       <properties>
         <long.groups>long | docker | load | random</long.groups>

@@ -180,7 +180,7 @@
 
   <profiles>
     <profile>
-      <id>long</id>
+      <id>alone</id>
       <build>
         <plugins>
           <plugin>
@@ -198,6 +198,9 @@
                   <excludedGroups>${long.skipped}</excludedGroups>
                   <groups>alone</groups>
                   <forkCount>1</forkCount>
+                  <systemPropertyVariables>
+                    <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+                  </systemPropertyVariables>
                   <reportNameSuffix>alone</reportNameSuffix>
                 </configuration>
               </execution>

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a copy of {@code minos.target.Etcd}, as the tutorial of commit c94b0640 told to make. */
 @Tag("docker")
+@Tag("alone")
 @DisplayName("A system in containers, written for an earlier version")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
@@ -39,7 +40,7 @@ class ReleasedSystemTest {
                 "--nodes",
                 "3",
                 "--time",
-                "10s",
+                "6s",
                 "--faults",
                 "kill-leader");
 

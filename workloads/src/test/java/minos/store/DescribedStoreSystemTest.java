@@ -118,8 +118,10 @@ class DescribedStoreSystemTest {
         failed::toString);
   }
 
+  /** Alone, since it looks at all child processes. */
   @Test
   @Tag("docker")
+  @Tag("alone")
   void that_does_not_start_in_containers_leaves_nothing_of_its_clients() throws Exception {
     String file = file("build: .\nclient: python3 client.py\noperations: [read, write]\n");
     Path unused = Files.writeString(folder.resolve("Dockerfile"), "FROM scratch\nCOPY none /\n");

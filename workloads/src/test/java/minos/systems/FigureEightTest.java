@@ -33,25 +33,18 @@ import org.junit.jupiter.api.io.TempDir;
  * when they end. It begins with n1 in office, as it has the least patience.
  */
 @Tag("long")
+@Tag("alone")
 @DisplayName("In figure 8 a replica that commits")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FigureEightTest {
   private static final long MILLI = 1_000_000;
   private static final int PLACES = 10;
 
-  /** The machine may be too busy for elections to keep to the schedule. */
-  private static final int TRIES = 5;
-
   @TempDir private Path folder = Path.of(".");
 
   @Test
   void what_a_majority_holds_of_any_term_loses_what_it_has_acknowledged() throws Exception {
-    Validity found = Validity.UNKNOWN;
-    for (int tries = 0; tries < TRIES && found != Validity.INVALID; tries++) {
-      found = run("any-term");
-    }
-
-    assertEquals(Validity.INVALID, found);
+    assertEquals(Validity.INVALID, run("any-term"));
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")
+@Tag("alone")
 @DisplayName("A replica of the course with a known bug")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FlawedReplicaTest {
@@ -39,8 +40,8 @@ class FlawedReplicaTest {
           "packets-delay-minority",
           "partition-leader");
 
-  /** On a machine that is too busy for elections nothing shows. */
-  private static final int TRIES = 6;
+  /** Not every schedule exposes a flaw. */
+  private static final int SEEDS = 6;
 
   @TempDir private Path folder = Path.of(".");
 
@@ -59,7 +60,7 @@ class FlawedReplicaTest {
   @Tag("nightly")
   void is_found_out(String flaw, FaultSelection faults) throws Exception {
     Validity found = Validity.UNKNOWN;
-    for (long seed = 1; seed <= TRIES && found != Validity.INVALID; seed++) {
+    for (long seed = 1; seed <= SEEDS && found != Validity.INVALID; seed++) {
       found = run(flaw, faults, seed);
     }
 

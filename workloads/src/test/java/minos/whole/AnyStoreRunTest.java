@@ -23,6 +23,7 @@ class AnyStoreRunTest {
       Path.of("src", "test", "programs", "bare", "store.yaml").toAbsolutePath();
 
   @Test
+  @Tag("alone")
   void keeps_its_values_when_it_is_killed_or_its_own_tools_are_used(@TempDir Path results)
       throws Exception {
     try (MinosProcess run = start(results, "kill,cpu-throttle,backup")) {
@@ -86,6 +87,7 @@ class AnyStoreRunTest {
 
   @Test
   @Tag("nightly")
+  @Tag("alone")
   void keeps_its_values_when_it_is_upgraded(@TempDir Path results) throws Exception {
     Path versions = STORE.resolveSibling("versions.yaml");
     try (MinosProcess run = start(results, versions, "upgrade")) {
@@ -131,9 +133,9 @@ class AnyStoreRunTest {
         "--faults",
         faults,
         "--fault-interval",
-        "4s",
+        "2s",
         "--time",
-        "14s",
+        "7s",
         "--results",
         results.toString());
   }

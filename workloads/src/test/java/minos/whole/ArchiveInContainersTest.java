@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
 @EnabledOnOs(OS.LINUX)
+@Tag("alone")
 @DisplayName("The archive, for a user who may talk to a Docker engine")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
@@ -35,7 +36,7 @@ class ArchiveInContainersTest {
             "--nodes",
             "3",
             "--time",
-            "10s",
+            "5s",
             "--faults",
             "kill-leader");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
 @Tag("long")
+@Tag("alone")
 @DisplayName("A run of etcd, a store that Minos knows nothing of")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EtcdRunTest {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
+@Tag("alone")
 @DisplayName("A run in containers with --keep")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 @Tag("long")
@@ -31,7 +32,7 @@ class KeptRunTest {
                 "--faults",
                 "none",
                 "--time",
-                "6s", // a new server may need more than a second for its first answers
+                "3s", // a new server may need more than a second for its first answers
                 "--keep");
         MinosProcess doctor = doctorAfter(run)) {
       List<String> kept = InEngine.of(run.run());

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @NeedsEngine
 @Tag("long")
+@Tag("alone")
 @DisplayName("A run in containers with many faults at once")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ManyFaultsRunTest {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("alone")
 @DisplayName("The default run of a described store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("docker") // needs the packaged jar
@@ -40,20 +41,17 @@ class ProvingGroundTest {
     assumeTrue(LocalProgram.find("python3").isPresent() && Files.exists(Path.of("/proc/net/tcp")));
   }
 
-  /** Elections are slower than usual, since other tests keep the machine busy. */
   private MinosProcess run(String bug, String... options) throws IOException {
     String description =
         Files.readString(STORE.resolve("minos.yaml"))
             .replace("{peer.link}", peerPort)
-            .replace(
-                "python3 store.py",
-                "python3 " + STORE.resolve("store.py") + " --election-timeout 0.5 --rpc-timeout 1");
+            .replace("python3 store.py", "python3 " + STORE.resolve("store.py"));
     Path file =
         Files.writeString(
             folder.resolve("store.yaml"),
             description
                 + (bug.isEmpty() ? "" : "environment: {BUG: " + bug + "}\n")
-                + "faults-after: [became follower]\ntakeover: 5s\n");
+                + "faults-after: [became follower]\n");
     return MinosProcess.start(
         folder.resolve("results"),
         Stream.concat(
@@ -92,10 +90,8 @@ class ProvingGroundTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("alone")
   void finds_no_violation_without_a_bug_and_lets_faults_follow_events() throws Exception {
-    try (MinosProcess run = run("", "--time=30s")) {
+    try (MinosProcess run = run("", "--time=15s")) {
       assertEquals(0, run.exit(), run.said());
       List<String> events = run.json("faults.json").findValuesAsText("after");
       assertTrue(

@@ -12,10 +12,12 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
+@Tag("alone")
 @DisplayName("A whole run in containers")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class WholeRunTest {

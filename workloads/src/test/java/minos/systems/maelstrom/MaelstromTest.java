@@ -159,6 +159,7 @@ class MaelstromTest {
   @Tag("long")
   @Test
   @Tag("nightly")
+  @Tag("alone")
   void that_never_stops_talking_is_ended() throws Exception {
     List<String> flood = script("yes '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{}}'");
 
