@@ -52,18 +52,19 @@ class FigureEightTest {
     assertEquals(Validity.VALID, run("own-term"));
   }
 
+  /** They overlap, since one heartbeat between two cuts would spread an entry to all. */
   private static FaultScript cuts() {
     return new FaultScript(
         "figure 8",
         List.of(
             // (a) A write reaches n1 and n2 only, and n3 is elected by the others;
-            cut(1_000, 1_700, "n1 n2", "n3 n4 n5"),
+            cut(900, 1_800, "n1 n2", "n3 n4 n5"),
             // (b) it is alone with what it is asked to write.
             cut(1_700, 2_700, "n1 n2", "n3", "n4 n5"),
             // (c) n1 is elected again, and spreads its first write to a majority.
-            cut(2_700, 3_700, "n1 n2 n4 n5", "n3"),
+            cut(2_600, 3_700, "n1 n2 n4 n5", "n3"),
             // (d) n3 is elected again, and overwrites it.
-            cut(3_700, 5_000, "n1 n2", "n3 n4 n5")));
+            cut(3_600, 5_000, "n1 n2", "n3 n4 n5")));
   }
 
   /** Between groups of nodes. */
