@@ -189,7 +189,7 @@ class MaelstromTest {
     return List.of(
         InstalledInterpreter.needed("sh"),
         "-c",
-        "read -r init; echo '" + INIT_OK + "'; read -r op; " + deed + "; cat");
+        "read -r init; echo '" + INIT_OK + "'; read -r op; " + deed + "; cat >/dev/null");
   }
 
   private static List<String> python(String program, String... more) {

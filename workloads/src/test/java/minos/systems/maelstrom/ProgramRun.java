@@ -59,7 +59,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
   /**
    * Of a program that is not expected to answer.
    *
-   * @param patience for each answer that does not come
+   * @param patience for each answer that does not come, and for the final reads
    */
   static ProgramRun ofSilent(String name, List<String> words, Duration patience) throws Exception {
     return of(
@@ -69,7 +69,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         1,
         "none",
         1,
-        new RunTimeouts(patience, patience, patience, false));
+        new RunTimeouts(patience, patience, patience, true));
   }
 
   private static ProgramRun of(
