@@ -328,6 +328,10 @@
             <!-- Halves the processor time of a javac that lives for seconds. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- As in test.pages. -->
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
           </compilerArgs>
         </configuration>
       </plugin>
