@@ -54,7 +54,8 @@ class MachinesRunTest {
     assumeTrue(
         LocalProgram.find("ssh").isPresent() && LocalProgram.find("docker").isPresent(),
         "needs the programs ssh and docker");
-    machines = TestMachines.start(home, 6);
+    // Only the real stores, which run at night, use more than three.
+    machines = TestMachines.start(home, Boolean.getBoolean("minos.long") ? 6 : 3);
   }
 
   @AfterAll

@@ -101,6 +101,7 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
   /** Rules, queues, files and processes of runs, on all machines. */
   String leftovers() {
     return IntStream.rangeClosed(1, count)
+        .parallel()
         .mapToObj(number ->
             asRoot(
                 "m" + number,
