@@ -29,6 +29,7 @@ import minos.run.loop.Runner;
 import minos.run.trust.RunTrustCheck;
 import minos.systems.Cs3700Programs;
 import minos.time.RealTime;
+import minos.time.Time;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -93,8 +94,9 @@ class Cs3700Test {
     "stranger, 'n1 sent a message to unknown node ABCD: {'",
   })
   @Tag("long")
-  void that_talks_nonsense_is_no_pass_and_is_told_so(String manner, String says) throws Exception {
-    RunResult result = run(manner, "none").result();
+  void that_talks_nonsense_is_no_pass_and_is_told_so(String behaviour, String says)
+      throws Exception {
+    RunResult result = run(behaviour, "none").result();
 
     assertTrue(
         result.servers().deaths().stream().anyMatch(it -> it.startsWith(says)), result::toString);
@@ -111,25 +113,31 @@ class Cs3700Test {
   @Tag("long")
   @Test
   void that_never_says_hello_is_given_up() {
-    ClusterFailed failed = assertThrows(ClusterFailed.class, () -> run("silent", "none"));
+    ClusterFailed failed =
+        assertThrows(
+            ClusterFailed.class, () -> run("silent", "none", new HurriedTime(new RealTime())));
 
     String late =
         "(?s).*\\d+ s after the start( \\(.*\\))?: it sent no hello; it is still running.*";
     assertTrue(String.valueOf(failed.getMessage()).matches(late), failed::toString);
   }
 
-  private static void assertFails(String manner, String says) {
+  private static void assertFails(String behaviour, String says) {
     ClusterFailed failed =
-        assertThrows(ClusterFailed.class, () -> run(manner, "none"), "it started");
+        assertThrows(ClusterFailed.class, () -> run(behaviour, "none"), "it started");
 
     assertTrue(String.valueOf(failed.getMessage()).contains(says), failed::toString);
   }
 
-  private static Seen run(String manner, String faults) throws Exception {
+  private static Seen run(String behaviour, String faults) throws Exception {
+    return run(behaviour, faults, new RealTime());
+  }
+
+  private static Seen run(String behaviour, String faults, Time time) throws Exception {
     minos.run.Test test =
         new minos.run.Test(
             new Deployment(SYSTEM.name(), World.PROCESS, 3, List.of(), "")
-                .running(Cs3700Programs.toy(manner)),
+                .running(Cs3700Programs.toy(behaviour)),
             new ClientPlan("read-write", 5, 200, 2),
             new FaultSelection(
                 faults.equals("none") ? List.of() : List.of(faults.split(",")),
@@ -139,7 +147,6 @@ class Cs3700Test {
             1);
     Workload workload = ObjectWorkloads.READ_WRITE;
     Setup setup = new Setup("test", test.deployment(), 1);
-    RealTime time = new RealTime();
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = SYSTEM.start(setup, time)) {
       RunResult result =
