@@ -9,7 +9,9 @@ member: "{id}={address}:{peer.link}"
 start: {within: 90s}
 restart: {expected: view with duplicate members} # if it is back before the others have missed it
 takeover: 20s
-ready: {http: "GET http://{address}:{client}/leader", ok: {status: 200, lacks: "^null"}}
+# A server that joins during the election may not learn who leads until somebody writes:
+# https://github.com/jgroups-extras/jgroups-raft/issues/253
+ready: {http: "PUT http://{address}:{client}/write/ready/1"}
 leads: {http: "GET http://{address}:{client}/leader", ok: {status: 200, has: "is this server"}}
 read: {http: "GET http://{address}:{client}/read/{key}"}
 write: {http: "PUT http://{address}:{client}/write/{key}/{value}"}

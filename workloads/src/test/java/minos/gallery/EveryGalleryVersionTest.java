@@ -3,6 +3,7 @@ package minos.gallery;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,8 @@ class EveryGalleryVersionTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("versions")
-  void starts_and_serves(String version, @TempDir Path results) throws IOException {
+  void starts_and_serves(String version, @TempDir(cleanup = ON_SUCCESS) Path results)
+      throws IOException {
     Optional<String> obstacle = obstacle(new GallerySystems().find(version).orElseThrow());
     assumeTrue(obstacle.isEmpty(), obstacle::toString);
     List<String> command = List.of("run", "--system", version, "--faults", "none", "--time", "2s");
