@@ -34,7 +34,28 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The server's jar has to run alone, so it has its own copy of the classes of minos.disk. -->
+        <!-- The server's jar has to run alone, so it has its own copy of the classes of minos.disk.
+             With their own folder as a source root, Maven would look for Disk.class outside its package, and compile in every build. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>copy-disk-sources</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <sync todir="${project.build.directory}/generated-sources/disk">
+                  <fileset dir="${project.basedir}/../harness/worlds/src/main/java" includes="minos/disk/**"/>
+                </sync>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>
@@ -45,7 +66,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../harness/worlds/src/main/java/minos/disk</source>
+                <source>${project.build.directory}/generated-sources/disk</source>
               </sources>
             </configuration>
           </execution>
