@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Reads the values of a YAML mapping by key; every error names the line.
@@ -125,6 +127,14 @@ public record YamlFields(
       }
     }
     return texts;
+  }
+
+  public Pattern pattern(String key, String text, int flags) {
+    try {
+      return Pattern.compile(text, flags);
+    } catch (PatternSyntaxException e) {
+      throw error(key, "is not a regular expression: " + e.getDescription() + " in '" + text + "'");
+    }
   }
 
   /** The mapping under a key, or its list of mappings; empty if the key is missing. */

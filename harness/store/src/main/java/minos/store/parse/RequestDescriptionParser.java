@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import minos.store.description.MembershipRequests;
 import minos.store.description.MembershipRequests.Change;
@@ -174,11 +173,7 @@ final class RequestDescriptionParser {
   }
 
   private static Optional<Pattern> pattern(YamlFields part, String key) {
-    try {
-      return part.text(key).map(text -> Pattern.compile(text, Pattern.DOTALL));
-    } catch (PatternSyntaxException e) {
-      throw part.error(key, "is not a regular expression: " + e.getDescription());
-    }
+    return part.text(key).map(text -> part.pattern(key, text, Pattern.DOTALL));
   }
 
   private static Optional<RequestDescription.Place> place(YamlFields part, List<String> known) {

@@ -134,9 +134,7 @@ final class ServerDescriptionParser {
     }
     YamlFields part = root.firstPart("restart");
     part.requireKnownKeys("expected");
-    return Optional.of(
-        ServerLogFormatParser.pattern(
-            part, "expected", part.required("expected", "lost the quorum")));
+    return Optional.of(part.pattern("expected", part.required("expected", "lost the quorum"), 0));
   }
 
   private MachineSetup machine(DescriptionContext context) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
 import minos.yaml.YamlFields;
@@ -35,7 +34,7 @@ final class ServerLogFormatParser {
     part.requireKnownKeys(LINE, JSON, LEADER);
     List<Pattern> lines = new ArrayList<>();
     for (String text : part.texts(LINE)) {
-      Pattern line = pattern(part, LINE, text);
+      Pattern line = part.pattern(LINE, text, 0);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
           || line.namedGroups().isEmpty()) {
         throw part.error(
@@ -59,7 +58,7 @@ final class ServerLogFormatParser {
         new ServerLogFormat(
             List.copyOf(lines),
             Map.copyOf(fields),
-            pattern(part, LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"))));
+            part.pattern(LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
   }
 
   static LogLines lines(YamlFields root) {
@@ -68,15 +67,6 @@ final class ServerLogFormatParser {
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) {
-    return root.texts(key).stream().map(text -> pattern(root, key, text)).toList();
-  }
-
-  static Pattern pattern(YamlFields part, String key, String text) {
-    try {
-      return Pattern.compile(text);
-    } catch (PatternSyntaxException e) {
-      throw part.error(
-          key, "is not a regular expression: " + e.getDescription() + " in '" + text + "'");
-    }
+    return root.texts(key).stream().map(text -> root.pattern(key, text, 0)).toList();
   }
 }
