@@ -16,6 +16,15 @@ public interface StoredFiles {
     }
   }
 
+  /** The length of a file without the zeros at its end: stores allocate their logs in advance. */
+  static int written(byte[] bytes) {
+    int end = bytes.length;
+    while (end > 0 && bytes[end - 1] == 0) {
+      end--;
+    }
+    return end;
+  }
+
   /** Names of the existing files of that kind, in order. */
   List<String> list(Kind kind) throws FaultNotInjected;
 

@@ -106,7 +106,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     return checksum;
   }
 
-  private static int checksum(ByteBuffer buffer, int start, int length) {
+  static int checksum(ByteBuffer buffer, int start, int length) {
     CRC32C crc = new CRC32C();
     crc.update(buffer.slice(start, length));
     return (int) crc.getValue();

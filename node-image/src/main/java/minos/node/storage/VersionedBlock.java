@@ -3,7 +3,6 @@ package minos.node.storage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The layout of blocks that identify a file: a magic number (8 bytes), the format version (4), the
@@ -54,9 +53,7 @@ final class VersionedBlock {
 
   /** Computes the CRC32C of the first bytes. */
   static int checksum(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
+    return LogRecord.checksum(ByteBuffer.wrap(bytes), 0, length);
   }
 
   static void putName(ByteBuffer buffer, String name) {

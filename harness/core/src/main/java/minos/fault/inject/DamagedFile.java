@@ -56,21 +56,13 @@ record DamagedFile(
     Map<String, Integer> corruptible = new LinkedHashMap<>();
     for (String name : files.list(corruption.file())) {
       int bytes =
-          written(files.read(name)) - (corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
+          StoredFiles.written(files.read(name))
+              - (corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
       if (bytes > 0) {
         corruptible.put(name, bytes);
       }
     }
     return corruptible;
-  }
-
-  /** The length of the file without the zeros at its end, which are only preallocated. */
-  static int written(byte[] bytes) {
-    int end = bytes.length;
-    while (end > 0 && bytes[end - 1] == 0) {
-      end--;
-    }
-    return end;
   }
 
   /** Damages a file of a node that is down. */

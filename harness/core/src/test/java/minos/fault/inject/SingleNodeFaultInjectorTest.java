@@ -12,6 +12,7 @@ import java.util.Set;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
+import minos.cluster.StoredFiles;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultValue;
@@ -28,8 +29,8 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void to_a_file_falls_where_something_was_written() {
-    assertEquals(3, DamagedFile.written(new byte[] {1, 0, 2, 0, 0}));
-    assertEquals(0, DamagedFile.written(new byte[4]));
+    assertEquals(3, StoredFiles.written(new byte[] {1, 0, 2, 0, 0}));
+    assertEquals(0, StoredFiles.written(new byte[4]));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
 import minos.time.WallClock;
 
 /**
@@ -69,8 +70,8 @@ record UnsyncedTails(Map<Path, byte[]> files) {
 
   private static int tear(Path file, byte[] before) throws IOException {
     byte[] after = Files.readAllBytes(file);
-    int kept = written(after);
-    int lost = written(before) - kept;
+    int kept = StoredFiles.written(after);
+    int lost = StoredFiles.written(before) - kept;
     if (lost < 2 || !Arrays.equals(before, 0, kept, after, 0, kept)) {
       return 0; // it has lost nothing, or not only its end
     }
@@ -81,14 +82,5 @@ record UnsyncedTails(Map<Path, byte[]> files) {
       torn.write(before, kept, part);
     }
     return part;
-  }
-
-  /** The length without the zeros at the end, since stores allocate their logs in advance. */
-  private static int written(byte[] bytes) {
-    int end = bytes.length;
-    while (end > 0 && bytes[end - 1] == 0) {
-      end--;
-    }
-    return end;
   }
 }
