@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import minos.check.Limits;
 import minos.check.Validity;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
@@ -143,13 +144,13 @@ public final class ReplayCommand implements Callable<Integer> {
             && VerdictJson.ofRun(before.get(), RunVerdicts.RUN)
                 .filter(RunVerdicts::hasInternalViolation)
                 .isPresent();
+    Limits limits = before.isPresent() ? RunInfo.read(before.get()).limits() : Limits.DEFAULT;
     Validity worst = Validity.VALID;
     int failed = 0;
     boolean same = true;
     for (int run = 0; run < times; run++) {
-
       RunOutcome outcome =
-          new ConsoleTestRun(console).execute(request(test.checkingNodes(watched)));
+          new ConsoleTestRun(console).execute(request(test.checkingNodes(watched)).with(limits));
       Validity validity = outcome.verdict().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;

@@ -56,6 +56,16 @@ class ReplayCommandTest {
   }
 
   @Test
+  void checks_within_the_recorded_limits() throws Exception {
+    shell(
+        "run", "--in=sim", "--faults=none", "--time=1s", "--check-budget=7s", "--check-memory=10m");
+
+    String again = shell("replay", "latest").out();
+
+    assertTrue(again.contains("--check-budget 7s --check-memory 10m"), again);
+  }
+
+  @Test
   void says_in_which_line_histories_part_and_fails() throws Exception {
     Path history = run.resolve("history.jsonl");
     List<String> lines = Files.readAllLines(history);
