@@ -64,6 +64,7 @@ final class FinalReadRunner {
   private long limitNanos;
   private long deadlineNanos;
   private boolean isCutShort;
+  private boolean hasFailed;
   private long reads;
   private @Nullable Long lastOk;
   private @Nullable String lastError;
@@ -93,7 +94,17 @@ final class FinalReadRunner {
    */
   void start(UnaryOperator<Invocation> marker) {
     recorder.changed().beginFinalReads();
+    feeder.onPause(this::allowForPause);
     feeder.replacing(marker).start();
+  }
+
+  /** A workload's own pause, as between two drains of a queue, is no delay of the store. */
+  private void allowForPause(long nanos) {
+    boolean isRetry = nanos <= RETRY_NANOS;
+    boolean hasOnlyFailed = hasFailed && reads == 0;
+    if (!isRetry && !hasOnlyFailed && !isCutShort && !isLate()) {
+      deadlineNanos += nanos;
+    }
   }
 
   /** Sets a shorter time limit, which begins now. */
@@ -202,6 +213,7 @@ final class FinalReadRunner {
       answers.put(node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
     }
     boolean isOk = completion.type() == Op.Type.OK;
+    hasFailed |= !isOk;
     if (stage == Stage.WORKLOAD) {
       noteReadOfWorkload(invocation, isOk);
     }

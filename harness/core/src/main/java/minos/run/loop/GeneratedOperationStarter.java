@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
@@ -41,6 +42,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   private Optional<AdaptiveRate> rate = Optional.empty();
   private Optional<Rereads> rereads = Optional.empty();
   private Optional<ClientReserve> reserve = Optional.empty();
+  private LongConsumer onPause = nanos -> {};
   private Time.@Nullable Timer timer;
   private boolean pumping;
 
@@ -82,6 +84,11 @@ final class GeneratedOperationStarter implements OperationStarter {
   GeneratedOperationStarter keeping(ClientReserve clients) {
     reserve = Optional.of(clients);
     return this;
+  }
+
+  /** Reports each pause that a generator asks for, in nanoseconds. */
+  void onPause(LongConsumer listener) {
+    onPause = listener;
   }
 
   /** Starts operations whenever a process is free. */
@@ -184,6 +191,7 @@ final class GeneratedOperationStarter implements OperationStarter {
       }
       case Next.Wait(long until, Generator rest) -> {
         todo.addFirst(rest);
+        onPause.accept(until - now);
         wakeIn(Math.max(time instanceof RealTime ? TICK_NANOS : 1, until - now));
       }
       case Next.Done done -> {}

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.cluster.Client;
+import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
@@ -71,6 +72,40 @@ class ReadBackTest {
     NODES.forEach(node -> assertEquals(written, keysAskedAt(node), node));
     assertEquals(written.size(), read.anywhere());
     assertEquals(Set.of(read.changed()), Set.copyOf(read.byNode().values()));
+  }
+
+  @Test
+  void may_begin_after_a_pause_that_is_longer_than_the_promised_recovery() {
+    runs.finalReads = Generators.delay(5 * SECOND, runs.finalReads);
+
+    assertEquals(Validity.VALID, withRecoveryInTwoSeconds());
+  }
+
+  @Test
+  void may_pause_between_two_rounds_even_if_one_node_refuses() {
+    runs.finalReads = twoRounds();
+    runs.system.refusing.add("n1");
+
+    assertEquals(Validity.VALID, withRecoveryInTwoSeconds());
+  }
+
+  @Test
+  void give_no_more_time_to_a_store_that_recovers_only_during_their_pause() {
+    runs.finalReads = twoRounds();
+    runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.FAILS);
+    runs.time.after(9 * SECOND, () -> runs.system.vice = Vice.NONE);
+
+    assertEquals(Validity.INVALID, withRecoveryInTwoSeconds());
+  }
+
+  private Generator twoRounds() {
+    Generator round = Generators.sequence(runs.finalReads, runs.finalReads, runs.finalReads);
+    return Generators.sequence(round, Generators.delay(5 * SECOND, round));
+  }
+
+  private Validity withRecoveryInTwoSeconds() {
+    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(2));
+    return RunTrustCheck.of(runs.run()).validity();
   }
 
   @Test
