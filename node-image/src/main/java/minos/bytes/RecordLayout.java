@@ -1,9 +1,7 @@
 package minos.bytes;
 
-import static java.lang.invoke.MethodType.genericMethodType;
-
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -27,10 +25,10 @@ public final class RecordLayout {
   /**
    * @param place among the arguments of the constructor
    */
-  private record Part(int place, MethodHandle accessor, Codec<Object> codec) {}
+  private record Part(int place, Method accessor, Codec<Object> codec) {}
 
   private final List<Part> parts = new ArrayList<>();
-  private final MethodHandle constructor;
+  private final Constructor<?> constructor;
 
   /**
    * Makes the codec of a public record.
@@ -55,20 +53,13 @@ public final class RecordLayout {
     if (named.size() != declared.size() || !named.containsAll(declared)) {
       throw new IllegalArgumentException(type + " has " + declared + ", not " + named);
     }
-    MethodHandles.Lookup lookup = MethodHandles.publicLookup();
     for (String name : named) {
       int place = declared.indexOf(name);
-      MethodHandle accessor = lookup.unreflect(components.get(place).getAccessor());
       Codec<Object> codec = codecOf(components.get(place).getGenericType(), codecs);
-      parts.add(new Part(place, accessor.asType(genericMethodType(1)), codec));
+      parts.add(new Part(place, components.get(place).getAccessor(), codec));
     }
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-    MethodHandle canonical = lookup.unreflectConstructor(type.getConstructor(types));
-    constructor =
-        canonical
-            .asType(genericMethodType(types.length))
-            .asSpreader(Object[].class, types.length)
-            .asType(genericMethodType(1));
+    constructor = type.getConstructor(types);
   }
 
   @SuppressWarnings("unchecked") // a codec is chosen by the type of its values
@@ -101,8 +92,12 @@ public final class RecordLayout {
   }
 
   private void write(Encoder to, Object record) {
-    for (Part part : parts) {
-      part.codec.encode(call(part.accessor, record), to);
+    try {
+      for (Part part : parts) {
+        part.codec.encode(part.accessor.invoke(record), to);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw unwrapped(e);
     }
   }
 
@@ -111,16 +106,18 @@ public final class RecordLayout {
     for (Part part : parts) {
       arguments[part.place] = part.codec.decode(from);
     }
-    return call(constructor, arguments);
+    try {
+      return constructor.newInstance(arguments);
+    } catch (ReflectiveOperationException e) {
+      throw unwrapped(e);
+    }
   }
 
-  private static Object call(MethodHandle handle, Object argument) {
-    try {
-      return (Object) handle.invokeExact(argument);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException("records throw no checked exceptions", e);
+  /** What the record itself threw, such as its refusal of a decoded value. */
+  private static RuntimeException unwrapped(ReflectiveOperationException e) {
+    if (e.getCause() instanceof Error error) {
+      throw error;
     }
+    return e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
   }
 }

@@ -18,7 +18,13 @@ public class CodecTableTest {
 
   public record Dot() implements Figure {}
 
-  public record Line(long length, Optional<String> label, List<String> tags) implements Figure {}
+  public record Line(long length, Optional<String> label, List<String> tags) implements Figure {
+    public Line {
+      if (length == 0) {
+        throw new IllegalArgumentException("too short");
+      }
+    }
+  }
 
   private final CodecTable<Figure> table =
       new CodecTable<>(Figure.class, "figure").kind(1, Dot.class, "");
@@ -30,6 +36,17 @@ public class CodecTableTest {
 
     assertEquals("0701016203010161", HexFormat.of().formatHex(codec.toBytes(line)));
     assertEquals(line, codec.fromBytes(codec.toBytes(line)));
+  }
+
+  @Test
+  void passes_on_why_a_record_refuses_a_value() {
+    Codec<Figure> codec = table.kind(7, Line.class, "tags length label").codec();
+    byte[] withoutLength = HexFormat.of().parseHex("07000000");
+
+    IllegalArgumentException refusal =
+        assertThrows(IllegalArgumentException.class, () -> codec.fromBytes(withoutLength));
+
+    assertEquals("too short", refusal.getMessage());
   }
 
   @Test
