@@ -16,15 +16,20 @@ RUN command -v ip && command -v iptables && command -v ps \
 COPY runtime /
 COPY minos-node.jar /opt/minos/
 
-# A start takes half the processor time if its classes come from an archive. The server has loaded them
-# when it leads, which takes a second; 5 s are the most. One that does not start says why on standard
-# error, where the build's message takes it from.
+# A start takes half the processor time if its classes come from an archive. A server has loaded them when
+# it knows a leader and has told its status; it needs a peer, or it would never encode a message. That takes
+# two seconds; 5 s are the most. One that does not start says why on standard error, where the build's
+# message takes it from.
 RUN ldconfig; cd /tmp; \
-    /opt/java/bin/java -Xshare:off -XX:DumpLoadedClassList=classes -jar /opt/minos/minos-node.jar \
-      --id n1 --peers n1=127.0.0.1:7000 --admin 127.0.0.1:7001 --data start >log 2>&1 & \
+    java="/opt/java/bin/java -XX:TieredStopAtLevel=1 -Xshare:off"; \
+    node="-jar /opt/minos/minos-node.jar --peers n1=127.0.0.1:7000,n2=127.0.0.1:7002"; \
+    $java $node --id n2 --data n2 >/dev/null 2>&1 & \
+    peer=$!; \
+    $java -XX:DumpLoadedClassList=classes $node --id n1 --data n1 --admin 127.0.0.1:7001 --events events >log 2>&1 & \
     server=$!; \
-    for tenth in $(seq 50); do sleep 0.1; grep -q LEADER /tmp/log && break; done; \
-    kill $server; wait $server; cd /tmp; \
+    for tenth in $(seq 50); do sleep 0.1; grep -q 'leader n[12]' log && break; done; \
+    timeout 5 bash -c 'exec <>/dev/tcp/127.0.0.1/7001 && printf "GET /status HTTP/1.0\r\n\r\n" >&0 && cat' >/dev/null 2>&1; \
+    kill $server $peer; wait; \
     test -s classes || { tail -n 3 log >&2; exit 1; }; \
     /opt/java/bin/java -XX:+UseSerialGC -Xmx384m -Xshare:dump -XX:SharedClassListFile=classes \
       -XX:SharedArchiveFile=/opt/minos/minos-node.jsa -cp /opt/minos/minos-node.jar >log 2>&1; \
