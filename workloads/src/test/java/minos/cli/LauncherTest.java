@@ -242,6 +242,8 @@ class LauncherTest {
             false,
             "run",
             false,
+            "run --in docker",
+            true,
             "run --system x --rate 500",
             true,
             "run --program minos.yaml",
