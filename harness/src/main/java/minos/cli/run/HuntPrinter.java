@@ -82,7 +82,7 @@ final class HuntPrinter {
               "reached",
               "caught by, earliest first",
               "median to detection",
-              "shown by"));
+              "shown by a hunt with"));
     }
   }
 
