@@ -37,8 +37,10 @@ public final class PackagedMinos {
         List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            "-XX:+IgnoreUnrecognizedVMOptions", // only Linux has the next one
-            "-XX:+UseTransparentHugePages",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages", // only Linux has it
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTRecordTraining", // as in the launcher; since Java 25
             "-Xlog:disable",
             "--enable-native-access=ALL-UNNAMED"));
     words.addAll(List.of(options));
