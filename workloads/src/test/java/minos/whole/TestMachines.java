@@ -86,8 +86,13 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
     return result.output().strip();
   }
 
+  /** For Minos. If a test kills it, its temporary files are deleted with this folder. */
   Map<String, String> environment() {
-    return Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+    return Map.of(
+        "PATH",
+        folder.resolve("bin") + ":" + System.getenv("PATH"),
+        "JDK_JAVA_OPTIONS",
+        "-Djava.io.tmpdir=" + folder);
   }
 
   String container(String machine) {
