@@ -108,6 +108,15 @@
             <!-- Saves full collections. -->
             <arg>-J-Xms1g</arg>
             <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+            <!-- This javac lives for minutes: the second compiler pays, if it gets only the hottest methods and inlines little. -->
+            <arg>-J-XX:TieredStopAtLevel=4</arg>
+            <arg>-J-XX:Tier4InvocationThreshold=100000</arg>
+            <arg>-J-XX:Tier4MinInvocationThreshold=12000</arg>
+            <arg>-J-XX:Tier4CompileThreshold=300000</arg>
+            <arg>-J-XX:Tier4BackEdgeThreshold=800000</arg>
+            <arg>-J-XX:FreqInlineSize=100</arg>
+            <arg>-J-XX:MaxInlineLevel=6</arg>
+            <arg>-J-XX:InlineSmallCode=1000</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -117,6 +126,10 @@
         <configuration>
           <test>SourceStyleTest</test>
           <forkCount>1</forkCount>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+          </systemPropertyVariables>
           <workingDirectory>../../harness</workingDirectory>
         </configuration>
       </plugin>
