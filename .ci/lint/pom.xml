@@ -126,10 +126,6 @@
         <configuration>
           <test>SourceStyleTest</test>
           <forkCount>1</forkCount>
-          <systemPropertyVariables>
-            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-            <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
-          </systemPropertyVariables>
           <workingDirectory>../../harness</workingDirectory>
         </configuration>
       </plugin>
