@@ -33,6 +33,16 @@ public record FaultSelection(
     this(names, script, timing, Optional.empty(), false);
   }
 
+  /** The selection that options describe, without what a script or the system adds. */
+  public static FaultSelection from(RunDescription options) {
+    return new FaultSelection(
+        NamedFaults.names(options.get(RunOptions.FAULTS)),
+        Optional.empty(),
+        options.faultTiming(),
+        options.find(RunOptions.RECOVERY),
+        options.get(RunOptions.CHECK_NODES));
+  }
+
   /**
    * The selected faults of a cluster.
    *

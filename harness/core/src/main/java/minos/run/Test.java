@@ -3,11 +3,9 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
-import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
@@ -63,12 +61,7 @@ public record Test(
                 options.get(RunOptions.RATE),
                 options.get(RunOptions.KEYS))
             .with(new WorkloadSettings(settings)),
-        new FaultSelection(
-            NamedFaults.names(options.get(RunOptions.FAULTS)),
-            Optional.empty(),
-            options.faultTiming(),
-            options.find(RunOptions.RECOVERY),
-            options.get(RunOptions.CHECK_NODES)),
+        FaultSelection.from(options),
         options.get(RunOptions.TIME),
         options.get(RunOptions.SEED),
         options.get(RunOptions.PART_SEED));

@@ -1,9 +1,7 @@
 package minos.cli.options;
 
-import static minos.run.RunOptions.CHECK_NODES;
 import static minos.run.RunOptions.FAULTS;
 import static minos.run.RunOptions.FAULT_SCRIPT;
-import static minos.run.RunOptions.RECOVERY;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -46,12 +44,7 @@ public final class FaultOptions {
     String asked = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
     List<String> own = ownFaults(timing, options.has(FAULTS));
     FaultSelection selection =
-        new FaultSelection(
-            own.isEmpty() ? NamedFaults.names(asked) : own,
-            Optional.empty(),
-            timing,
-            options.find(RECOVERY),
-            options.get(CHECK_NODES));
+        FaultSelection.from(options).of(own.isEmpty() ? NamedFaults.names(asked) : own);
     if (options.has(FAULT_SCRIPT)) {
       selection = selection.scripted(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
     }
