@@ -52,9 +52,15 @@ public record StoreTrial(StoreDescription store) {
    * @param operation such as {@code write 1 7}
    * @param understood such as {@code ok 7}
    * @param objection why that cannot be right; empty if it can
+   * @param isNil whether it succeeded without a value
    */
   public record Step(
-      String operation, String request, String answer, String understood, String objection) {}
+      String operation,
+      String request,
+      String answer,
+      String understood,
+      String objection,
+      boolean isNil) {}
 
   /** Receives each step as soon as it has ended. */
   public interface Listener extends StartProgress {
@@ -299,7 +305,7 @@ public record StoreTrial(StoreDescription store) {
     boolean isReplicated(List<String> nodes) throws ClusterFailed {
       for (String node : nodes) {
         Polling.Condition<ClusterFailed> knows =
-            () -> !once(node, StoreTrialStep.PROBE_READ).understood().equals("ok nil");
+            () -> !once(node, StoreTrialStep.PROBE_READ).isNil();
         if (!Polling.untilAnswered(places.store().takeover().multipliedBy(ELECTIONS), knows)) {
           Step read = once(node, StoreTrialStep.PROBE_READ);
           listener.tried(
@@ -309,7 +315,8 @@ public record StoreTrial(StoreDescription store) {
                   read.answer(),
                   read.understood(),
                   "another node has this key: the servers form no cluster, or 'absent' also fits a"
-                      + " refusal"));
+                      + " refusal",
+                  read.isNil()));
           return false;
         }
       }
@@ -335,7 +342,8 @@ public record StoreTrial(StoreDescription store) {
           secrets.mask(exchange.request()),
           secrets.mask(exchange.answer()),
           secrets.mask(words(completion, step)),
-          secrets.mask(step.objection(completion)));
+          secrets.mask(step.objection(completion)),
+          completion.type() == Op.Type.OK && completion.value() == null);
     }
   }
 
