@@ -108,9 +108,9 @@ public final class HuntCommand implements Callable<Integer> {
   private RunOptionsMixin typed =
       new RunOptionsMixin(
           RunOptions.SYSTEM.help("System to test (default: {default})."),
-          RunOptions.NODES.help("Number of nodes per run (default: {default})."),
+          RunOptions.NODES.help("Number of nodes, with --faults (default: {default})."),
           RunOptions.TIME.help("Simulated time per run, at most (default: {default})."),
-          RunOptions.RATE.help("Operations per second in each run (default: {default})."),
+          RunOptions.RATE.help("Operations per second, with --faults (default: {default})."),
           RunOptions.SET.help("Setting of the workload in all runs, as in run, such as surge=10."),
           RunOptions.FAULT_SCHEDULE.help(
               "Schedule of the faults, as in run (default: {default}). If it is given without"
@@ -161,6 +161,10 @@ public final class HuntCommand implements Callable<Integer> {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
+    if ((options.has(RunOptions.NODES) || options.has(RunOptions.RATE))
+        && conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM))) {
+      console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
+    }
     Map<String, HuntResultJson.Earlier> earlier = earlier();
     ArgumentChecks.requirePositive("--threads", threads);
     int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;

@@ -93,6 +93,14 @@ class HuntCommandTest {
     assertEquals("", result.out());
   }
 
+  @ParameterizedTest
+  @CsvSource({"swarm, true", "kill-one, false"})
+  void warns_if_each_run_draws_its_own_nodes_and_rate(String faults, boolean warns) {
+    TestCommandLine.Result result = hunt("--faults", faults);
+
+    assertEquals(warns, result.err().contains("each run draws its own"), result.err());
+  }
+
   @Test
   void catches_a_flaw_whose_replies_do_not_fit_their_requests() {
     TestCommandLine.Result result = hunt("--flaw", "ODD", "--budget", "60s", "--catches", "1");
