@@ -78,8 +78,8 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     }
   }
 
-  private void run(InstalledExtensions catalogue) {
-    RunDescription description = description(catalogue);
+  private void run(InstalledExtensions extensions) {
+    RunDescription description = description(extensions);
     List<String> options = new ArrayList<>(List.of("--results", asked.results()));
     options.addAll(List.of(asked.options()));
     StringBuilder reports = new StringBuilder();
@@ -92,7 +92,7 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     StringWriter text = new EchoedText();
     PrintWriter writer = new PrintWriter(text);
     Console console = new Console(writer, writer, false, false, Minos.COLUMNS);
-    RunCommand command = new RunCommand(console, catalogue, description, isRepeatable, link);
+    RunCommand command = new RunCommand(console, extensions, description, isRepeatable, link);
     int exitCode = Main.execute(console, command, options);
     writer.flush();
     if (exitCode != ExitCode.VALID) {
@@ -102,8 +102,8 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   }
 
   /** What the annotation says about this run, except its further options. */
-  RunDescription description(InstalledExtensions catalogue) {
-    String system = system(catalogue);
+  RunDescription description(InstalledExtensions extensions) {
+    String system = system(extensions);
     RunDescription run =
         RunDescription.EMPTY.with(RunOptions.SYSTEM, system).with(RunOptions.SEED, seed);
     run = with(run, RunOptions.PROGRAM, asked.program());
@@ -111,7 +111,7 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     run = with(run, RunOptions.FAULTS, faults().orElse(""));
     run = with(run, RunOptions.TIME, asked.time());
     run = with(run, RunOptions.RECOVERY, asked.recovery());
-    if (!asked.in().equals(IN) || canBeSimulated(system, catalogue)) {
+    if (!asked.in().equals(IN) || canBeSimulated(system, extensions)) {
       run = with(run, RunOptions.IN, asked.in());
     }
     return asked.nodes() == 0 ? run : run.with(RunOptions.NODES, Map.of("", asked.nodes()));
@@ -125,16 +125,16 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     }
   }
 
-  private String system(InstalledExtensions catalogue) {
+  private String system(InstalledExtensions extensions) {
     if (!asked.store().isEmpty()) {
-      return catalogue.systems().getFirst().name();
+      return extensions.systems().getFirst().name();
     }
     return !asked.program().isEmpty() && asked.system().equals(SYSTEM) ? "exec" : asked.system();
   }
 
-  private static boolean canBeSimulated(String system, InstalledExtensions catalogue) {
+  private static boolean canBeSimulated(String system, InstalledExtensions extensions) {
     try {
-      return catalogue.system(system).worlds().contains(World.SIM);
+      return extensions.system(system).worlds().contains(World.SIM);
     } catch (BadArguments e) {
       return false; // The command reports the unknown name.
     }

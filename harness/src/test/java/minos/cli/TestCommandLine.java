@@ -58,17 +58,17 @@ public record TestCommandLine(Optional<String> obstacle) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Console console = new Console(new PrintWriter(out), new PrintWriter(err), false, false, 100);
-    int code = Main.execute(console, catalogue(), arguments);
+    int code = Main.execute(console, extensions(), arguments);
     return new Result(code, out.toString(), err.toString());
   }
 
   /** Every command, as picocli sees it. */
   CommandLine commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    return Main.commandLine(new Console(nowhere, nowhere, false, false, 100), catalogue());
+    return Main.commandLine(new Console(nowhere, nowhere, false, false, 100), extensions());
   }
 
-  private InstalledExtensions catalogue() {
+  private InstalledExtensions extensions() {
     return new Given(
         List.of(new Registers()),
         List.of(new Memory(obstacle)),

@@ -37,7 +37,7 @@ class FlawResultBuilderTest {
 
     assertEquals(3, row.caught());
     assertEquals(7, row.trials());
-    assertEquals(Optional.of(new FlawResult.Effort(2, 20, 2)), row.median());
+    assertEquals(Optional.of(new FlawResult.Cost(2, 20, 2)), row.median());
     assertEquals(
         Map.of(BugDetector.HISTORY, 2L, BugDetector.NODE, 1L, BugDetector.LIVENESS, 1L),
         row.byDetector());

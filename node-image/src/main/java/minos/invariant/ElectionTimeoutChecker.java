@@ -92,7 +92,7 @@ final class ElectionTimeoutChecker {
 
   private static boolean mayCampaign(ObservedServer server, RaftCore.Status status) {
     return status.membership().voters().contains(server.id())
-        && MembershipChecker.means(status.membership(), server.incarnation())
+        && MembershipChecker.fits(status.membership(), server.incarnation())
         && !server.isHarmed();
   }
 }

@@ -159,7 +159,7 @@ public final class LeaderChecker {
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
     leadershipOf(leader)
         .filter(leadership -> leadership.term == received.message().term())
-        .filter(leadership -> MembershipChecker.means(leadership.membership, sender))
+        .filter(leadership -> MembershipChecker.fits(leadership.membership, sender))
         .ifPresent(leadership -> {
           Long sent = leadership.roundSent.get(round);
           if (sent != null) {

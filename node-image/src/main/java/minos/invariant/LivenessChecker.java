@@ -146,7 +146,7 @@ public final class LivenessChecker {
     Message message = received.message();
     boolean member = before.membership().members().containsKey(received.from());
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
-    boolean known = member && MembershipChecker.means(before.membership(), sender);
+    boolean known = member && MembershipChecker.fits(before.membership(), sender);
     if (message instanceof Message.AppendRequest append) {
       keepsUp(append, after);
       PropertyViolationError.unless(

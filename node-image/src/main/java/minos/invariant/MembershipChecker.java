@@ -167,7 +167,7 @@ public final class MembershipChecker {
    * Whether the membership names this incarnation of the server, or does not know the server's
    * incarnation.
    */
-  public static boolean means(Membership membership, ServerIncarnation server) {
+  public static boolean fits(Membership membership, ServerIncarnation server) {
     long named = membership.incarnationOf(server.id());
     return named == Member.UNKNOWN || named == server.number();
   }

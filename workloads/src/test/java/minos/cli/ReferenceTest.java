@@ -39,12 +39,12 @@ class ReferenceTest {
       "Generated from the code; to update it: `mvn -pl workloads -am test -Dtest=ReferenceTest"
           + " -Dfix=true -Dsurefire.failIfNoSpecifiedTests=false`.\n";
 
-  private final InstalledExtensions catalogue = InstalledExtensions.installed();
+  private final InstalledExtensions extensions = InstalledExtensions.installed();
 
   @Test
   void lists_every_command_and_option() throws IOException {
     StringBuilder page = new StringBuilder("# Commands\n\n" + HOW);
-    CommandLine line = Main.commandLine(silent(), catalogue);
+    CommandLine line = Main.commandLine(silent(), extensions);
     line.getSubcommands().values().forEach(command -> add(command, page));
 
     assertUpToDate("commands.md", page.toString());
@@ -56,11 +56,11 @@ class ReferenceTest {
     table(
         page,
         "Workloads (`--workload`)",
-        catalogue.workloads().stream().collect(sorted(Workload::name, Workload::summary)));
+        extensions.workloads().stream().collect(sorted(Workload::name, Workload::summary)));
     table(
         page,
         "Systems (`--system`)",
-        catalogue.systems().stream()
+        extensions.systems().stream()
             .collect(sorted(SystemUnderTest::name, ReferenceTest::inWorlds)));
     table(
         page,
@@ -76,7 +76,7 @@ class ReferenceTest {
         "Fault schedules (`--fault-schedule`)",
         List.of(SchedulePattern.values()).stream()
             .collect(sorted(SchedulePattern::label, SchedulePattern::summary)));
-    for (SystemUnderTest system : catalogue.systems()) {
+    for (SystemUnderTest system : extensions.systems()) {
       table(page, "Flaws of " + system.name() + " (`--flaw`)", new TreeMap<>(system.flaws()));
     }
     table(page, "Models (`check --model`)", Models.summaries());
@@ -97,7 +97,7 @@ class ReferenceTest {
     StringWriter out = new StringWriter();
     Console console = new Console(new PrintWriter(out), new PrintWriter(out), false, false, 100);
 
-    int code = Main.commandLine(console, catalogue).execute("generate-completion");
+    int code = Main.commandLine(console, extensions).execute("generate-completion");
 
     assertEquals(0, code);
     assertTrue(out.toString().contains("complete -F _complete_minos"), "bash");

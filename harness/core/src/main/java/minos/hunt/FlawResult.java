@@ -15,7 +15,7 @@ import minos.run.Test;
  * @param reached trials in which the flaw took effect, so that it could be caught; empty if unknown
  * @param byDetector catches by each detector; several may catch the same trial
  * @param firstBy how often each detector was the first
- * @param median median effort for a catch; empty if there was none
+ * @param median median cost of a catch; empty if there was none
  * @param conditions results under each set of conditions, in the order of the trials
  * @param examples the first hundred trials that caught the flaw
  */
@@ -27,7 +27,7 @@ public record FlawResult(
     OptionalLong reached,
     Map<BugDetector, Long> byDetector,
     Map<BugDetector, Long> firstBy,
-    Optional<Effort> median,
+    Optional<Cost> median,
     List<ConditionsResult> conditions,
     List<Example> examples) {
 
@@ -44,12 +44,12 @@ public record FlawResult(
     return examples.stream().findFirst();
   }
 
-  /** The effort from one catch to the next. */
-  public record Effort(long trials, long virtualNanos, long processorNanos) {
-    static final Effort NONE = new Effort(0, 0, 0);
+  /** The cost from one catch to the next. */
+  public record Cost(long trials, long virtualNanos, long processorNanos) {
+    static final Cost NONE = new Cost(0, 0, 0);
 
-    Effort and(Trial.Outcome outcome) {
-      return new Effort(
+    Cost and(Trial.Outcome outcome) {
+      return new Cost(
           trials + 1,
           virtualNanos + outcome.virtualNanos(),
           processorNanos + outcome.processorNanos());

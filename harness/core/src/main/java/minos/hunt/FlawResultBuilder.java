@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import minos.hunt.FlawResult.ConditionsResult;
-import minos.hunt.FlawResult.Effort;
+import minos.hunt.FlawResult.Cost;
 import minos.run.Test;
 
 /** Collects the results of all trials of one flaw. */
@@ -31,8 +31,8 @@ final class FlawResultBuilder {
   private final Map<TrialConditions, ConditionsResult> byConditions = new LinkedHashMap<>();
   private final Map<BugDetector, Long> byDetector = new EnumMap<>(BugDetector.class);
   private final Map<BugDetector, Long> firstBy = new EnumMap<>(BugDetector.class);
-  private final List<Effort> efforts = new ArrayList<>();
-  private Effort sinceCatch = Effort.NONE;
+  private final List<Cost> costs = new ArrayList<>();
+  private Cost sinceCatch = Cost.NONE;
   private long trials;
   private final Map<String, FlawResult.Doubt> doubts = new LinkedHashMap<>();
   private OptionalLong reached = OptionalLong.empty();
@@ -62,11 +62,10 @@ final class FlawResultBuilder {
         .flawDeviations()
         .ifPresent(count -> reached = OptionalLong.of(reached.orElse(0) + (count > 0 ? 1 : 0)));
     if (outcome.caught()) {
-
       outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
       firstBy.merge(outcome.first(), 1L, Long::sum);
-      efforts.add(sinceCatch);
-      sinceCatch = Effort.NONE;
+      costs.add(sinceCatch);
+      sinceCatch = Cost.NONE;
       if (examples.size() < EXAMPLES_MAX) {
         Set<BugDetector> detectors = Set.copyOf(outcome.detections().keySet());
         String what = Objects.requireNonNull(outcome.detections().get(outcome.first())).what();
@@ -84,7 +83,7 @@ final class FlawResultBuilder {
   }
 
   long caught() {
-    return efforts.size();
+    return costs.size();
   }
 
   long caughtBy(BugDetector detector) {
@@ -102,18 +101,18 @@ final class FlawResultBuilder {
         reached,
         Collections.unmodifiableMap(new EnumMap<>(byDetector)),
         Collections.unmodifiableMap(new EnumMap<>(firstBy)),
-        efforts.isEmpty()
+        costs.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                new Effort(
-                    median(Effort::trials),
-                    median(Effort::virtualNanos),
-                    median(Effort::processorNanos))),
+                new Cost(
+                    median(Cost::trials),
+                    median(Cost::virtualNanos),
+                    median(Cost::processorNanos))),
         List.copyOf(byConditions.values()),
         List.copyOf(examples));
   }
 
-  private long median(ToLongFunction<Effort> measure) {
-    return efforts.stream().mapToLong(measure).sorted().toArray()[efforts.size() / 2];
+  private long median(ToLongFunction<Cost> measure) {
+    return costs.stream().mapToLong(measure).sorted().toArray()[costs.size() / 2];
   }
 }

@@ -111,11 +111,9 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
-
-      Runner active =
-          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
-
-      RunFindings findings = active.run(run, finalCheck(detectors));
+      RunFindings findings =
+          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver))
+              .run(run, finalCheck(detectors));
       Verdict ofHistory =
           new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
       Verdict ofClients = RunVerdicts.combine(ofHistory, findings.verdict(false));

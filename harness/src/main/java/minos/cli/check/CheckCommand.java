@@ -60,7 +60,7 @@ public final class CheckCommand implements Callable<Integer> {
           ExitCode.FAILED);
 
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(
       arity = "1..*",
@@ -105,14 +105,14 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  public CheckCommand(Console console, InstalledExtensions catalogue) {
+  public CheckCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   /** A check of these files without options; picocli is not needed then. */
-  public CheckCommand(Console console, InstalledExtensions catalogue, List<String> files) {
-    this(console, catalogue);
+  public CheckCommand(Console console, InstalledExtensions extensions, List<String> files) {
+    this(console, extensions);
     this.arguments = files;
   }
 
@@ -181,7 +181,7 @@ public final class CheckCommand implements Callable<Integer> {
   private int check(List<CheckInput> targets, HistoryChecker checkers) throws BadArguments {
     HistoryLoader histories = new HistoryLoader(lenient, fields.names());
     CheckResultPrinter printer = printer(targets.size() == 1);
-    InputCheck each = new InputCheck(catalogue, results, histories, checkers, witness, printer);
+    InputCheck each = new InputCheck(extensions, results, histories, checkers, witness, printer);
     List<Integer> codes = new ArrayList<>();
     for (CheckInput target : targets) {
       try {

@@ -40,7 +40,7 @@ import minos.run.trust.SuccessRate;
 
 /** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
 record InputCheck(
-    InstalledExtensions catalogue,
+    InstalledExtensions extensions,
     ResultsOption results,
     HistoryLoader histories,
     HistoryChecker checkers,
@@ -146,7 +146,7 @@ record InputCheck(
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
-    Workload workload = catalogue.workload(info.test());
+    Workload workload = extensions.workload(info.test());
     Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     CheckResult checkResult;

@@ -255,7 +255,7 @@ final class HuntPrinter {
    * to several kinds.
    */
   private static String summary(String sight, List<FlawResult> rows) {
-    List<FlawResult.Effort> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
+    List<FlawResult.Cost> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
     int middle = rows.size() / 2;
     long byHistory =
         rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
@@ -267,15 +267,15 @@ final class HuntPrinter {
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(
                 counts,
-                runs(at(middle, medians, FlawResult.Effort::trials)),
-                Durations.readable(at(middle, medians, FlawResult.Effort::virtualNanos)),
-                Durations.readable(at(middle, medians, FlawResult.Effort::processorNanos)));
+                runs(at(middle, medians, FlawResult.Cost::trials)),
+                Durations.readable(at(middle, medians, FlawResult.Cost::virtualNanos)),
+                Durations.readable(at(middle, medians, FlawResult.Cost::processorNanos)));
   }
 
   /** The value at this position in ascending order; flaws that were not caught come last. */
   private static long at(
-      int position, List<FlawResult.Effort> medians, ToLongFunction<FlawResult.Effort> effort) {
-    return medians.stream().mapToLong(effort).sorted().toArray()[position];
+      int position, List<FlawResult.Cost> medians, ToLongFunction<FlawResult.Cost> measure) {
+    return medians.stream().mapToLong(measure).sorted().toArray()[position];
   }
 
   /**

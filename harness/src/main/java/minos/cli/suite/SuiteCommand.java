@@ -63,9 +63,9 @@ import picocli.CommandLine.Spec;
       "254:bad arguments, or a mistake in the file"
     },
     footer = {
-      "  minos suite store-gate --system exec --program minos.yaml",
+      "  minos suite store-gate --program minos.yaml",
       "                                        your store before each merge: minutes",
-      "  minos suite store-night --system exec --program minos.yaml --night 20270131",
+      "  minos suite store-night --program minos.yaml --night 20270131",
       "                                        your store, new seeds every night",
       "  minos suite my.yaml --list            show what it would run",
       "  minos suite my.yaml --shard 2/4       on the second of four machines"

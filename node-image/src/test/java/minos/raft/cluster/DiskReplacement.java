@@ -70,6 +70,6 @@ final class DiskReplacement {
   private static boolean isHimself(NodeId id, Membership members, List<RandomClusterServer> all) {
     return all.stream()
         .anyMatch(server ->
-            server.id.equals(id) && MembershipChecker.means(members, server.incarnation()));
+            server.id.equals(id) && MembershipChecker.fits(members, server.incarnation()));
   }
 }

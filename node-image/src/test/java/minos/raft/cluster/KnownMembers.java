@@ -33,7 +33,7 @@ final class KnownMembers {
   boolean isHimself(NodeId id) {
     return servers.stream()
         .anyMatch(
-            server -> server.id.equals(id) && MembershipChecker.means(now(), server.incarnation()));
+            server -> server.id.equals(id) && MembershipChecker.fits(now(), server.incarnation()));
   }
 
   /** Whether enough members still have their disks. */

@@ -29,14 +29,14 @@ public final class BenchCommand implements Runnable {
   @CommandLine.Spec
   void addBenchmarks(CommandSpec command) {
     spec = command;
-    InstalledExtensions catalogue = InstalledExtensions.installed();
+    InstalledExtensions extensions = InstalledExtensions.installed();
     Stream.of(
             new CheckBenchCommand(console),
             new HarnessBenchCommand(console),
             new HistoryReadBenchCommand(console),
             new RouterBenchCommand(console),
-            new SimBenchCommand(console, catalogue),
-            new ShrinkBenchCommand(console, catalogue),
+            new SimBenchCommand(console, extensions),
+            new ShrinkBenchCommand(console, extensions),
             new RaftBenchCommand(console))
         .forEach(benchmark -> command.addSubcommand(null, new CommandLine(benchmark)));
   }

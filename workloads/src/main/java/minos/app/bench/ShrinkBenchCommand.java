@@ -55,7 +55,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
 
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
   private final List<RunSchedule> shrunk = new ArrayList<>();
 
   @Option(
@@ -91,14 +91,14 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       description = "Real time limit for shrinking one run (default: ${DEFAULT-VALUE}).")
   private Duration budget = Duration.ZERO;
 
-  ShrinkBenchCommand(Console console, InstalledExtensions catalogue) {
+  ShrinkBenchCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
-    SystemUnderTest system = catalogue.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
+    SystemUnderTest system = extensions.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
     InstalledExtensions.requireFlaws(flaws, system);
     List<String> all = flaws.isEmpty() ? visible(system) : flaws;
     console.say(
@@ -137,7 +137,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
 
   private void shrink(String flaw, SystemUnderTest system) throws ClusterFailed {
     List<Workload> served =
-        catalogue.workloads().stream()
+        extensions.workloads().stream()
             .filter(workload -> system.refuses(workload.name()).isEmpty())
             .toList();
     for (String faults : FAULTS) {

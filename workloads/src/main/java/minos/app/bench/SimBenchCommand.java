@@ -70,7 +70,7 @@ final class SimBenchCommand implements Callable<Integer> {
 
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Mixin
   private RunOptionsMixin typed =
@@ -96,9 +96,9 @@ final class SimBenchCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private int twice;
 
-  SimBenchCommand(Console console, InstalledExtensions catalogue) {
+  SimBenchCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
@@ -108,7 +108,7 @@ final class SimBenchCommand implements Callable<Integer> {
         options.get(RunOptions.IN).hasVirtualTime(),
         "--in %s: this benchmark runs in the simulation only; drop --in"
             .formatted(options.get(RunOptions.IN).label()));
-    ResolvedRun run = ResolvedRun.of(options, catalogue);
+    ResolvedRun run = ResolvedRun.of(options, extensions);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(twice >= 1, "--twice " + twice + ": must be at least 1");
     Path folder = Files.createTempDirectory("minos-bench-");
@@ -162,8 +162,8 @@ final class SimBenchCommand implements Callable<Integer> {
    * machines and JDKs.
    */
   private boolean isRepeated(Test test) throws BadArguments {
-    Workload workload = catalogue.workload(test.clients().workload());
-    SystemUnderTest system = catalogue.system(test.deployment().system());
+    Workload workload = extensions.workload(test.clients().workload());
+    SystemUnderTest system = extensions.system(test.deployment().system());
     List<Repeated> seeds =
         IntStream.range(0, twice)
             .parallel()

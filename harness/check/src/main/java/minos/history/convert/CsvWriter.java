@@ -71,7 +71,9 @@ final class CsvWriter implements OpWriter {
       return "";
     }
     boolean plain =
-        value instanceof String text && !CsvSyntax.means(text) && !CsvSyntax.isFormula(text);
+        value instanceof String text
+            && !CsvSyntax.readsAsOtherValue(text)
+            && !CsvSyntax.isFormula(text);
     return quoted(plain ? String.valueOf(value) : JsonLines.value(value));
   }
 

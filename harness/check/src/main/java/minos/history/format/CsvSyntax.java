@@ -22,7 +22,7 @@ public final class CsvSyntax {
   private CsvSyntax() {}
 
   /** Whether a cell with this string would be read as another value, such as a number or nil. */
-  public static boolean means(String text) {
+  public static boolean readsAsOtherValue(String text) {
     return text.isEmpty()
         || text.equals("nil")
         || !text.strip().equals(text)

@@ -40,7 +40,7 @@ final class HostPacketFaults {
     inForce = Optional.of(disturbance);
     Peers.each(alive, this::set);
     List<String> observations = new ArrayList<>();
-    observations.add(disturbance + ", made by " + means(disturbance.trouble()));
+    observations.add(disturbance + ", made by " + mechanism(disturbance.trouble()));
     Peers.each(
         alive,
         node ->
@@ -101,7 +101,7 @@ final class HostPacketFaults {
     }
   }
 
-  private static String means(Trouble trouble) {
+  private static String mechanism(Trouble trouble) {
     return switch (trouble) {
       case LOSS -> "iptables -m statistic at the receiver";
       case DELAY, DUPLICATE, REORDER, CORRUPT -> "tc netem at the sender";

@@ -103,6 +103,6 @@ final class FastCsvParser {
     long number = natural(cell);
     return number >= 0
         ? columns.values().ofNumber(number)
-        : CsvSyntax.means(text) ? NONE : columns.values().of(text);
+        : CsvSyntax.readsAsOtherValue(text) ? NONE : columns.values().of(text);
   }
 }
