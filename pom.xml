@@ -42,13 +42,18 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Tests that need a Docker engine, thousands of sockets, or ten seconds or more run with -Plong or -Palone. -->
-    <excludedGroups>docker,load,long,alone</excludedGroups>
+    <excludedGroups>docker,load,long,computing,alone</excludedGroups>
     <long.skipped>nightly</long.skipped>
 
     <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
     <test.timeout>10m</test.timeout>
     <!-- Without the second compiler and parallel garbage collection, the tests need 40 % less processor time. Room for code and classes saves full collections. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m</test.options>
+    <!-- For a JVM that computes for half a minute or more, the second compiler pays if it gets only the hottest methods and inlines little. -->
+    <test.computing>
+      -XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000
+      -XX:Tier4BackEdgeThreshold=240000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -Xmn400m
+    </test.computing>
     <!-- Saves page faults, which are slow in virtual machines. Only Linux has the option. -->
     <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
     <!-- Many tests wait for servers and clocks, so that several classes at a time are over much sooner, on two cores as well. -->
@@ -389,11 +394,31 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>alone,${long.skipped}</excludedGroups>
+                  <excludedGroups>alone,computing,${long.skipped}</excludedGroups>
                   <groups>${long.groups}</groups>
                   <!-- They wait even more. -->
                   <forkCount>3</forkCount>
                   <reportNameSuffix>long</reportNameSuffix>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Simulations and checks that never wait share one JVM, so that their code is compiled only once. -->
+                <id>computing</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <excludedGroups>${long.skipped}</excludedGroups>
+                  <groups>computing</groups>
+                  <forkCount>1</forkCount>
+                  <argLine>${test.options} ${test.computing} ${test.pages}</argLine>
+                  <systemPropertyVariables>
+                    <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                    <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+                    <junit.jupiter.execution.parallel.config.strategy>dynamic</junit.jupiter.execution.parallel.config.strategy>
+                  </systemPropertyVariables>
+                  <reportNameSuffix>computing</reportNameSuffix>
                 </configuration>
               </execution>
             </executions>

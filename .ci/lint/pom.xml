@@ -126,6 +126,7 @@
         <configuration>
           <test>SourceStyleTest</test>
           <forkCount>1</forkCount>
+          <argLine>${test.exports} ${test.options} ${test.computing} ${test.pages}</argLine>
           <workingDirectory>../../harness</workingDirectory>
         </configuration>
       </plugin>

@@ -7,10 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The command with which minos hunt reproduces a bug that clients did not see")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class HuntReproductionTest {
   private static final String REPEAT = "reproduce it with: ./minos ";
 

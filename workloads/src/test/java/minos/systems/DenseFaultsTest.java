@@ -11,6 +11,7 @@ import minos.cli.EmbeddedCommandLine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class DenseFaultsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
+  @Tag("computing")
   void raise_no_false_alarm(int nodes) {
     EmbeddedCommandLine.Result runs =
         minos(
@@ -40,6 +42,7 @@ class DenseFaultsTest {
   }
 
   @Test
+  @Tag("computing")
   void are_recorded_with_their_events_and_repeated_and_shrunk() throws IOException {
     EmbeddedCommandLine.Result run =
         minos(

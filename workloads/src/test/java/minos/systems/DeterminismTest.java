@@ -27,7 +27,7 @@ class DeterminismTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-  @Tag("long")
+  @Tag("computing")
   void writes_the_same_history_for_the_same_seed(long seed) throws ClusterFailed {
     assertEquals(history(seed), history(seed));
   }

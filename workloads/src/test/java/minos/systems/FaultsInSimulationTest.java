@@ -71,7 +71,7 @@ class FaultsInSimulationTest {
     "wipe-restart-one, 'n\\d: RUNNING, \\d+ files wiped'",
     "cpu-throttle-leader, n\\d: each message takes \\d+ us of CPU time"
   })
-  @Tag("long")
+  @Tag("computing")
   void bears_a_fault_that_shows_itself_and_is_healed(String fault, String evidence)
       throws Exception {
     FaultyRun run = run(fault, List.of(), 3);

@@ -174,7 +174,7 @@ class RaftKvTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("computing")
   void shows_stale_reads_when_leaders_do_not_ask_whether_they_still_lead() throws Exception {
     List<Long> caught = new ArrayList<>();
     for (long seed : LongStream.rangeClosed(1, 8).toArray()) {

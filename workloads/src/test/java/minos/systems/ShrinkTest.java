@@ -50,7 +50,7 @@ class ShrinkTest {
 
   @ParameterizedTest
   @CsvSource({"RD01, 4", "SM01, 1", "RP01, 4"})
-  @Tag("long")
+  @Tag("computing")
   void shrinks_to_a_handful_of_operations_and_faults(String flaw, long seed) throws Exception {
     minos.run.Test test = test(flaw, seed);
     SimulatedRun run = run(test);

@@ -61,7 +61,7 @@ class WorkloadsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  @Tag("long")
+  @Tag("computing")
   void finds_nothing_wrong_with_the_rules_of_the_paper(String name) throws Exception {
     for (long seed : new long[] {1, 2}) {
       Run run = run(named(name), List.of(), seed);
@@ -90,7 +90,7 @@ class WorkloadsTest {
     "mixed, CL09",
     "mixed, CL10"
   })
-  @Tag("long")
+  @Tag("computing")
   void catches_a_flaw_within_twenty_seeds(String name, String flaw) throws Exception {
     List<Long> seeds = new ArrayList<>();
     for (long seed : LongStream.rangeClosed(1, 20).toArray()) {
@@ -105,7 +105,7 @@ class WorkloadsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  @Tag("long")
+  @Tag("computing")
   void does_the_same_again_from_the_same_seed(String name) throws Exception {
     assertEquals(run(named(name), List.of(), 3).history, run(named(name), List.of(), 3).history);
   }

@@ -47,7 +47,7 @@ class CourseScoresTest {
     "advanced-3, 200, 0.2, 0.30, L5, 3000, 10, 6, 200",
     "advanced-4, 300, 0.2, 0.10, H5 .8 H12 .15 H19 .21 L25, 4000, 10, 6, 5",
   })
-  @Tag("long")
+  @Tag("computing")
   void for_messages_failures_duplicates_and_latency(
       String name,
       int requests,

@@ -76,7 +76,7 @@ class RandomClusterTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  @Tag("long")
+  @Tag("computing")
   void converges_to_one_leader_and_equal_states_when_faults_end(long seed) {
     RandomCluster cluster = run(seed);
 
@@ -111,7 +111,7 @@ class RandomClusterTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("flawsAndWhatExposesThem")
-  @Tag("long")
+  @Tag("computing")
   void detects_every_flaw(String id, FlawDetections.Exposure exposure) {
     Flaw flaw = Flaws.named(id).orElseThrow();
 
@@ -131,7 +131,7 @@ class RandomClusterTest {
   /** Begins at a seed that has shown the bug, since only one in dozens does. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("rulesThatNoFlawBreaks")
-  @Tag("long")
+  @Tag("computing")
   void detects_a_bug_from_a_jar(
       String property, RunConditions conditions, RaftRules broken, long firstSeed) {
     Optional<String> breach = Optional.empty();

@@ -55,8 +55,7 @@ class ReproductionCommandFinderTest {
 
   @ParameterizedTest
   @MethodSource("promisedRuns")
-  @Tag("load") // up to twenty runs of a minute each, if virtual
-  @Tag("long")
+  @Tag("computing")
   void shows_it(String flaw) throws Exception {
     FlawResult hunted = hunt(flaw).run(1, row -> {}).getFirst();
 

@@ -60,7 +60,7 @@ class RecheckingObjectMonitorTest {
         "PRIORITY_QUEUE",
         "MAP"
       }) // live, these are searched
-  @Tag("long")
+  @Tag("computing")
   void is_judged_as_the_whole_history_is_whatever_was_let_go(HistoryShape.Kind kind) {
     int[] seen = new int[2];
     long letGo = 0;

@@ -46,7 +46,7 @@ class PlantedAnomalyTest {
 
   @ParameterizedTest
   @EnumSource(AnomalyExamples.class)
-  @Tag("long")
+  @Tag("computing")
   void exactly_the_one_is_found_that_was_planted(AnomalyExamples anomaly) {
     boolean lists =
         anomaly.play().acts().stream()
