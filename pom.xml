@@ -325,7 +325,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
+          <!-- If Maven itself runs on JDK 21 or later, one warm javac compiles all modules, in half the time. Otherwise each gets a process. -->
           <parameters>true</parameters>
           <compilerArgs>
             <!-- Texts are put together without a bootstrap of each place: Minos starts sooner. -->
@@ -539,6 +539,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing,-serial,-exports,-requires-automatic,-module</arg>
                 <arg>-Xdoclint:all/protected,-missing</arg>
