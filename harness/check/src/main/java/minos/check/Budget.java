@@ -1,6 +1,7 @@
 package minos.check;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,5 +20,11 @@ public record Budget(Limits limits, LongSupplier nanoClock) {
   /** The time limit for the whole check. */
   public Duration time() {
     return limits.time();
+  }
+
+  /** Returns a test of whether the time limit has passed since this call. */
+  public BooleanSupplier startTimer() {
+    long begun = nanoClock.getAsLong();
+    return () -> nanoClock.getAsLong() - begun >= time().toNanos();
   }
 }

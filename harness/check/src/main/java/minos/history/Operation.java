@@ -22,6 +22,11 @@ public record Operation(Op invocation, Optional<Op> completion) {
     return invocation.key();
   }
 
+  /** The value of the completion; null without one. */
+  public @Nullable Object result() {
+    return completion.map(Op::value).orElse(null);
+  }
+
   /** Whether the operation certainly happened. */
   public boolean isOk() {
     return is(Op.Type.OK);

@@ -1,6 +1,5 @@
 package minos.model;
 
-import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +17,7 @@ public record Call(String f, @Nullable Object argument, boolean known, @Nullable
   /** Converts an operation of a history to a call. */
   public static Call of(Operation operation) {
     return operation.isOk()
-        ? new Call(
-            operation.f(),
-            operation.invocation().value(),
-            true,
-            operation.completion().map(Op::value).orElse(null))
+        ? new Call(operation.f(), operation.invocation().value(), true, operation.result())
         : new Call(operation.f(), operation.invocation().value(), false, null);
   }
 }

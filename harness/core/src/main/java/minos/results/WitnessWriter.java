@@ -51,7 +51,7 @@ public final class WitnessWriter implements AutoCloseable {
     node.put("index", invoked.index()).put("process", invoked.process()).put("f", invoked.f());
     node.set("value", JsonTrees.tree(invoked.value()));
     if (operation.isOk()) {
-      node.set("result", JsonTrees.tree(operation.completion().map(Op::value).orElse(null)));
+      node.set("result", JsonTrees.tree(operation.result()));
     }
     return node.toString();
   }

@@ -207,10 +207,7 @@ final class CertificateExplainer {
         Reason.of(
                 "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
                     + " found %s.")
-            .formatted(
-                at(began(it.read())),
-                argument(it.add()),
-                value(OperationEffects.result(it.read()))));
+            .formatted(at(began(it.read())), argument(it.add()), value(it.read().result())));
   }
 
   private static List<Reason> apart(Certificate.Apart it) {

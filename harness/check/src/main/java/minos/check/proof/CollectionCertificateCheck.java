@@ -86,7 +86,7 @@ record CollectionCertificateCheck(OperationEffects contents, List<Operation> his
   private boolean isRead(Operation operation) {
     return operation.f().equals("read")
         && operation.isOk()
-        && OperationEffects.result(operation) instanceof List<?>
+        && operation.result() instanceof List<?>
         && (contents.model() instanceof GrowOnlySet || contents.model() instanceof ListAppend);
   }
 
@@ -94,7 +94,8 @@ record CollectionCertificateCheck(OperationEffects contents, List<Operation> his
     return contents.mayPut(operation, value(operation));
   }
 
-  private static Object value(Operation operation) {
+  /** The element that an operation adds. */
+  static Object value(Operation operation) {
     return Objects.requireNonNull(operation.invocation().value());
   }
 }

@@ -74,9 +74,7 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private static OptionalLong count(Operation read) {
-    return read.f().equals("read")
-            && read.isOk()
-            && OperationEffects.result(read) instanceof Long count
+    return read.f().equals("read") && read.isOk() && read.result() instanceof Long count
         ? OptionalLong.of(count)
         : OptionalLong.empty();
   }

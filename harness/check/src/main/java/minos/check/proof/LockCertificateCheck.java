@@ -49,9 +49,7 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
   /** The lock's token while the operation took effect. */
   private OptionalLong token(Operation operation) {
     Object said =
-        operation.f().equals("release")
-            ? operation.invocation().value()
-            : OperationEffects.result(operation);
+        operation.f().equals("release") ? operation.invocation().value() : operation.result();
     return model instanceof FencedLock && operation.isOk() && said instanceof Long token
         ? OptionalLong.of(token)
         : OptionalLong.empty();

@@ -49,7 +49,7 @@ public final class MissingWrites {
     return !operation.isFailed()
         ? Stream.of(
                 Optional.ofNullable(operation.invocation().value()),
-                Optional.ofNullable(OperationEffects.result(operation)))
+                Optional.ofNullable(operation.result()))
             .flatMap(Optional::stream)
             .flatMap(value -> value instanceof List<?> many ? many.stream() : Stream.of(value))
             .filter(Objects::nonNull)

@@ -104,7 +104,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   /** The value that an operation put in or took; null if none is known. */
   private static @Nullable Object value(Operation operation) {
     Object argument = operation.invocation().value();
-    return argument == null && operation.isOk() ? OperationEffects.result(operation) : argument;
+    return argument == null && operation.isOk() ? operation.result() : argument;
   }
 
   private boolean isNoSource(Operation operation, List<Operation> inside, long until) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import minos.history.Op;
 import minos.history.Operation;
 import minos.model.Access;
 import minos.model.Call;
@@ -89,7 +88,7 @@ record OperationEffects(Model<?> model) {
     if (access.isPresent()) {
       return access.get().finds() && Objects.equals(access.get().found(), value);
     }
-    Object result = result(operation);
+    Object result = operation.result();
     return switch (operation.f()) {
       case "read" -> result instanceof List<?> many && many.contains(value);
       case "add", "remove", "contains" ->
@@ -105,7 +104,7 @@ record OperationEffects(Model<?> model) {
       return false;
     }
     return operation.f().equals("read")
-        ? result(operation) instanceof List<?> many && !many.contains(value)
+        ? operation.result() instanceof List<?> many && !many.contains(value)
         : isAbout(operation, value) && !wasThere(operation).orElse(true);
   }
 
@@ -118,7 +117,7 @@ record OperationEffects(Model<?> model) {
     Object element = operation.invocation().value();
     return element == null || !operation.isOk()
         ? Optional.empty()
-        : Elements.truth(operation.f(), element, result(operation))
+        : Elements.truth(operation.f(), element, operation.result())
             .map(truth -> operation.f().equals("add") != truth);
   }
 
@@ -155,11 +154,7 @@ record OperationEffects(Model<?> model) {
     return model.access(Call.of(operation));
   }
 
-  static @Nullable Object result(Operation operation) {
-    return operation.completion().map(Op::value).orElse(null);
-  }
-
   static List<?> read(Operation operation) {
-    return result(operation) instanceof List<?> found ? found : List.of();
+    return operation.result() instanceof List<?> found ? found : List.of();
   }
 }

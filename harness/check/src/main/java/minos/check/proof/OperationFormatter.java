@@ -115,8 +115,7 @@ public final class OperationFormatter {
       default ->
           operation.isOk()
               ? "did %s %s and saw %s"
-                  .formatted(
-                      operation.f(), value(argument), value(OperationEffects.result(operation)))
+                  .formatted(operation.f(), value(argument), value(operation.result()))
               : "did %s %s".formatted(operation.f(), value(argument));
     };
   }
@@ -125,7 +124,7 @@ public final class OperationFormatter {
     if (!operation.isOk()) {
       return verb + "something";
     }
-    Object result = OperationEffects.result(operation);
+    Object result = operation.result();
     return verb + (result == null ? "nothing" : value(result));
   }
 
@@ -133,7 +132,7 @@ public final class OperationFormatter {
     if (!operation.isOk()) {
       return verb + "something or nothing";
     }
-    Object result = OperationEffects.result(operation);
+    Object result = operation.result();
     return result == null ? nothing : verb + value(result);
   }
 
@@ -142,7 +141,7 @@ public final class OperationFormatter {
   }
 
   private static boolean saidNo(Operation operation) {
-    Object result = OperationEffects.result(operation);
+    Object result = operation.result();
     return operation.isOk()
         && (Objects.equals(result, false)
             || (result instanceof List<?> pair
@@ -152,14 +151,14 @@ public final class OperationFormatter {
 
   private static String count(Operation addition) {
     return addition.isOk()
-            && OperationEffects.result(addition) instanceof Long count
+            && addition.result() instanceof Long count
             && !count.equals(addition.invocation().value())
         ? " and got " + count
         : "";
   }
 
   private static String token(Operation operation) {
-    return operation.isOk() && OperationEffects.result(operation) instanceof Long token
+    return operation.isOk() && operation.result() instanceof Long token
         ? " with token " + token
         : "";
   }
@@ -171,13 +170,13 @@ public final class OperationFormatter {
       case "pop", "push" -> "pushed";
       case "append" -> "appended";
       case "add", "remove", "contains" -> "added";
-      case "read" -> OperationEffects.result(it.finder()) instanceof List<?> ? "added" : "written";
+      case "read" -> it.finder().result() instanceof List<?> ? "added" : "written";
       default -> "written";
     };
   }
 
   static String which(Certificate.Unfounded it) {
-    return OperationEffects.result(it.finder()) instanceof List<?> many && many.contains(it.value())
+    return it.finder().result() instanceof List<?> many && many.contains(it.value())
         ? "in which " + value(it.value())
         : "which";
   }

@@ -2,13 +2,13 @@ package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
 import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.CollectionCertificateCheck.value;
 import static minos.check.proof.RealTimeOrder.began;
 import static minos.check.proof.RealTimeOrder.ended;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,7 +51,7 @@ record QueueCertificateCheck(OperationEffects contents, List<Operation> history)
   Optional<String> check(Certificate.NeverEmpty it) {
     if (takes().noneMatch(it.dequeue()::equals)
         || !it.dequeue().isOk()
-        || OperationEffects.result(it.dequeue()) != null) {
+        || it.dequeue().result() != null) {
       return Optional.of("The operation did not find the object empty.");
     }
     List<Operation> puts =
@@ -63,7 +63,7 @@ record QueueCertificateCheck(OperationEffects contents, List<Operation> history)
 
   Optional<String> check(Certificate.NotSmallest it) {
     if (!(contents.model() instanceof PriorityQueue)
-        || !(OperationEffects.result(it.dequeue()) instanceof Long found)) {
+        || !(it.dequeue().result() instanceof Long found)) {
       return Optional.of("The dequeue returned no number.");
     }
     List<Operation> smaller =
@@ -141,9 +141,5 @@ record QueueCertificateCheck(OperationEffects contents, List<Operation> history)
       }
     }
     return covered >= to;
-  }
-
-  private static Object value(Operation put) {
-    return Objects.requireNonNull(put.invocation().value());
   }
 }

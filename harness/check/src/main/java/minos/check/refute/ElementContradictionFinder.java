@@ -7,10 +7,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
-import minos.history.Op;
 import minos.history.Operation;
 import minos.model.Elements;
-import org.jspecify.annotations.Nullable;
 
 /** Looks for common contradictions in sets, queues and stacks, such as a lost element. */
 final class ElementContradictionFinder {
@@ -44,7 +42,7 @@ final class ElementContradictionFinder {
   }
 
   private Optional<Certificate> takenTwice() {
-    Object element = result(refused);
+    Object element = refused.result();
     if (isSet || element == null || PUTS.contains(refused.f())) {
       return Optional.empty();
     }
@@ -52,7 +50,7 @@ final class ElementContradictionFinder {
     IntStream.range(0, calls.size())
         .filter(call -> call != last && calls.returned()[call] < calls.returned()[last])
         .mapToObj(calls::operation)
-        .filter(operation -> !PUTS.contains(operation.f()) && element.equals(result(operation)))
+        .filter(operation -> !PUTS.contains(operation.f()) && element.equals(operation.result()))
         .forEach(receivers::add);
     receivers.add(refused);
     List<Operation> puts =
@@ -89,7 +87,7 @@ final class ElementContradictionFinder {
 
   /** The elements that the refused operation found. */
   private List<?> found() {
-    Object result = result(refused);
+    Object result = refused.result();
     if (isSet) {
       return refused.f().equals("read")
           ? (result instanceof List<?> many ? many : List.of())
@@ -100,12 +98,12 @@ final class ElementContradictionFinder {
 
   private boolean lacks(Object element) {
     return refused.f().equals("read")
-        ? result(refused) instanceof List<?> many && !many.contains(element)
+        ? refused.result() instanceof List<?> many && !many.contains(element)
         : argument(last).equals(element) && !wasThere().orElse(true);
   }
 
   private Optional<Boolean> wasThere() {
-    return Elements.truth(refused.f(), argument(last), result(refused))
+    return Elements.truth(refused.f(), argument(last), refused.result())
         .map(truth -> refused.f().equals("add") != truth);
   }
 
@@ -120,9 +118,5 @@ final class ElementContradictionFinder {
   private Object argument(int call) {
     Object argument = calls.operation(call).invocation().value();
     return argument == null ? "" : argument;
-  }
-
-  private static @Nullable Object result(Operation operation) {
-    return operation.completion().map(Op::value).orElse(null);
   }
 }

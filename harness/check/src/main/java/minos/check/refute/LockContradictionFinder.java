@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
-import minos.history.Op;
 import minos.history.Operation;
 
 /**
@@ -72,9 +71,7 @@ record LockContradictionFinder(Calls calls, int last) {
   private Optional<Long> token(int call) {
     Operation operation = calls.operation(call);
     Object said =
-        operation.f().equals("release")
-            ? operation.invocation().value()
-            : operation.completion().map(Op::value).orElse(null);
+        operation.f().equals("release") ? operation.invocation().value() : operation.result();
     return said instanceof Long token ? Optional.of(token) : Optional.empty();
   }
 }

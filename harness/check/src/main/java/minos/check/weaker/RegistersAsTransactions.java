@@ -10,14 +10,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Verdict;
 import minos.check.Verdicts;
+import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation;
-import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.anomaly.checker.IsolationResult;
+import minos.check.anomaly.transaction.InitialValues;
+import minos.check.anomaly.transaction.TransactionParser;
+import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
-import minos.check.proof.Reasons;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -46,26 +50,25 @@ final class RegistersAsTransactions {
         || !areDistinct(programs, model)) {
       return Optional.empty();
     }
-    Verdict verdict =
-        new IsolationChecker(LEVEL, model.initial().orElse(null), NilReads.ABSENT)
-            .check(transactions(programs, history), budget);
-    return switch (verdict.validity()) {
-      case VALID -> Optional.of(Verdict.valid(name));
-      case INVALID ->
-          Optional.of(
-              Verdicts.invalid(
-                  name, Reason.of(SequentialConsistency.NO_ORDER, " ", ofOperations(verdict))));
-      case UNKNOWN -> Optional.empty();
+    Columns columns = transactions(programs, history);
+    InitialValues initial = new InitialValues(model.initial().orElse(null), NilReads.ABSENT);
+    Transactions transactions =
+        TransactionParser.parse(columns, IntStream.range(0, columns.size()), initial, "operation");
+    BooleanSupplier isOver = budget.startTimer();
+    if (!transactions.read() || isOver.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return switch (IsolationResult.of(transactions, LEVEL, isOver)) {
+      case IsolationResult.Valid valid -> Optional.of(Verdict.valid(name));
+      case IsolationResult.Broken broken ->
+          Optional.of(Verdicts.invalid(name, reason(broken.anomalies().getFirst())));
+      case IsolationResult.Undecided undecided -> Optional.empty();
     };
   }
 
-  /** The first reason, without the words that speak of transactions. */
-  private static Reason ofOperations(Verdict verdict) {
-    return Reasons.in(verdict.reasons())
-        .getFirst()
-        .mapTexts(text ->
-            text.replaceFirst("\\. This violates [^.]*", "")
-                .replaceFirst("'s txn$", "'s operation"));
+  private static Reason reason(FoundAnomaly found) {
+    return Reason.of("%s %s: %s.")
+        .formatted(SequentialConsistency.NO_ORDER, found.anomaly().name(), found.words());
   }
 
   private static IntStream operations(OperationsByProcess<?> programs) {

@@ -3,6 +3,7 @@ package minos.check.weaker;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Limits;
@@ -83,7 +84,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
 
   /** Decides by the two searches alone, which take turns. */
   static <S> Verdict search(OperationsByProcess<S> programs, Columns history, Budget budget) {
-    long begun = budget.nanoClock().getAsLong();
+    BooleanSupplier isOver = budget.startTimer();
     InterleavingSearch<S> complete =
         new InterleavingSearch<>(programs, budget.limits().memoryBytes());
     CommitTimeSearch<S> guessing = new CommitTimeSearch<>(programs);
@@ -101,7 +102,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       if (complete.isOutOfMemory() && --turnsLeft == 0) {
         why = "The check ran out of memory; raise --check-memory";
       }
-    } while (turnsLeft > 0 && budget.nanoClock().getAsLong() - begun < budget.time().toNanos());
+    } while (turnsLeft > 0 && !isOver.getAsBoolean());
     return Verdict.unknown(
         NAME,
         "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."

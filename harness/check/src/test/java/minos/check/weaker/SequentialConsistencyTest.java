@@ -63,9 +63,8 @@ class SequentialConsistencyTest {
     Verdict verdict = sequential(new History(ops));
 
     assertEquals(Validity.INVALID, verdict.validity());
-    assertTrue(
-        verdict.reasons().getFirst().contains("process 3's operation (ops 10-11)"),
-        verdict.reasons()::toString);
+    String reason = verdict.reasons().getFirst();
+    assertTrue(reason.endsWith(", T6 is process 2's operation (ops 4-5)."), reason);
     assertTrue(
         searched(new History(ops), AMPLE).reasons().getFirst().contains(" finds the state "));
   }

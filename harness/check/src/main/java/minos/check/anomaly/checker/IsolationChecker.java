@@ -62,9 +62,7 @@ public final class IsolationChecker implements Checker {
   /** Checks each database separately, if the keys of the operations name several databases. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
-    long begun = budget.nanoClock().getAsLong();
-    BooleanSupplier isOver =
-        () -> budget.nanoClock().getAsLong() - begun >= budget.time().toNanos();
+    BooleanSupplier isOver = budget.startTimer();
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> parts = new ArrayList<>();
     for (int key = 0; key < columns.keys(); key++) {
@@ -86,7 +84,7 @@ public final class IsolationChecker implements Checker {
   private Verdict judge(
       String name, Columns columns, IntStream operations, BooleanSupplier isOver) {
     try {
-      return judge(name, TransactionParser.parse(columns, operations, beginning), isOver);
+      return judge(name, TransactionParser.parse(columns, operations, beginning, "txn"), isOver);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
@@ -96,11 +94,7 @@ public final class IsolationChecker implements Checker {
     if (!transactions.read()) {
       return Verdict.unknown(name, "Not checked: no committed transaction reads.");
     }
-    IsolationResult outcome =
-        transactions.hasRepeated()
-            ? RepeatedValueHistoryChecker.check(transactions, isolation, isOver)
-            : UniqueValueHistoryChecker.of(transactions, isolation, isOver);
-    return switch (outcome) {
+    return switch (IsolationResult.of(transactions, isolation, isOver)) {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Broken broken ->
           new Invalid(name, transactions, broken.anomalies()).verdict();

@@ -1,11 +1,21 @@
 package minos.check.anomaly.checker;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import minos.check.anomaly.FoundAnomaly;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
 
 /** The result of checking a history against one isolation level. */
-sealed interface IsolationResult {
+public sealed interface IsolationResult {
+
+  /** Checks transactions on one database, at least one of which reads. */
+  static IsolationResult of(Transactions transactions, Isolation level, BooleanSupplier isOver) {
+    return transactions.hasRepeated()
+        ? RepeatedValueHistoryChecker.check(transactions, level, isOver)
+        : UniqueValueHistoryChecker.of(transactions, level, isOver);
+  }
 
   /** Every transaction passes the commit test in some order. */
   record Valid() implements IsolationResult {}

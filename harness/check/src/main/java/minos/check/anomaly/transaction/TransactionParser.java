@@ -43,19 +43,21 @@ public final class TransactionParser {
 
   /**
    * @param operations on one database, in order of invocation
+   * @param noun what reasons call a transaction, such as {@code txn}
    * @throws IllegalArgumentException if an operation is no transaction, or if there are both
    *     appends and writes
    */
-  public static Transactions parse(Columns columns, IntStream operations, InitialValues beginning) {
+  public static Transactions parse(
+      Columns columns, IntStream operations, InitialValues beginning, String noun) {
     int[] all = operations.toArray();
     TransactionParser parser = new TransactionParser(columns, all.length, beginning.nilReads());
     for (int operation : all) {
       parser.add(operation);
     }
-    return parser.transactions(all, beginning);
+    return parser.transactions(all, beginning, noun);
   }
 
-  private Transactions transactions(int[] operations, InitialValues beginning) {
+  private Transactions transactions(int[] operations, InitialValues beginning, String noun) {
     if (hasAppends && hasWrites) {
       throw new IllegalArgumentException(
           "some transactions append and some write; a history must have only one of the two");
@@ -66,7 +68,8 @@ public final class TransactionParser {
           "lists begin empty, not with %s; remove --initial".formatted(beginning.initial()));
     }
     return new Transactions(
-        new Transactions.Source(columns, beginning, operations, keys, areLists, hasCommittedReads),
+        new Transactions.Source(
+            columns, beginning, operations, keys, areLists, hasCommittedReads, noun),
         values,
         steps);
   }

@@ -34,6 +34,7 @@ public final class Transactions {
    * @param operations for each transaction, its operation in the columns
    * @param keys for each key, the number of its name among the values of the columns
    * @param hasReads whether any committed transaction has a read
+   * @param noun what reasons call a transaction
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Source(
@@ -42,7 +43,8 @@ public final class Transactions {
       int[] operations,
       DenseNumbering keys,
       boolean areLists,
-      boolean hasReads) {}
+      boolean hasReads,
+      String noun) {}
 
   private final Source source;
   private final Columns columns;
@@ -232,6 +234,6 @@ public final class Transactions {
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
   public Reason describe(int number) {
     String fate = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
-    return Reason.naming(operation(number), "txn", fate);
+    return Reason.naming(operation(number), source.noun(), fate);
   }
 }

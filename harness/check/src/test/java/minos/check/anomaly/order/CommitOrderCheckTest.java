@@ -32,7 +32,10 @@ class CommitOrderCheckTest {
     Columns columns = Columns.of(play.history());
     Transactions transactions =
         TransactionParser.parse(
-            columns, IntStream.range(0, columns.size()), new InitialValues(null, NilReads.ABSENT));
+            columns,
+            IntStream.range(0, columns.size()),
+            new InitialValues(null, NilReads.ABSENT),
+            "txn");
 
     for (int at = 0; at < APPENDS; at++) {
       int[] order = IntStream.rangeClosed(0, APPENDS).toArray();

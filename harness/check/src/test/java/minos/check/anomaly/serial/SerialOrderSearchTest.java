@@ -86,7 +86,10 @@ class SerialOrderSearchTest {
 
   private static Transactions transactions(Columns columns) {
     return TransactionParser.parse(
-        columns, IntStream.range(0, columns.size()), new InitialValues(null, NilReads.ABSENT));
+        columns,
+        IntStream.range(0, columns.size()),
+        new InitialValues(null, NilReads.ABSENT),
+        "txn");
   }
 
   private static boolean passes(Transactions transactions, int[] order) {
