@@ -185,7 +185,6 @@ public final class ClientCore {
   // Answers
 
   private void onResponse(NodeId from, PendingCall pending, ClientResponse response) {
-
     switch (response) {
       case ClientResponse.Answered(long id, Reply reply) -> {
         routing.answered(pending);
@@ -219,7 +218,6 @@ public final class ClientCore {
   }
 
   private void onReply(PendingCall pending, Reply reply) {
-
     if (reply instanceof Reply.SessionOpened(long id)
         && pending.kind() instanceof ClientCall.Open) {
       attempts.forgetLate(pending);
@@ -234,7 +232,6 @@ public final class ClientCore {
 
   /** The session has expired: this attempt had no effect, but an earlier one may have had. */
   private void onNoSession(PendingCall pending) {
-
     pending.failedBecause("the client's session has expired");
     session = session.filter(current -> !pending.isIn(current));
     if (pending.isInDoubt()) {

@@ -126,7 +126,6 @@ public final class ColumnsBuilder {
 
   private Optional<String> nemesis(Op op) {
     if (op.index() <= lastIndex || op.time() < lastTime) {
-
       return Optional.of(objection(op));
     }
     nemesis.add(op);

@@ -214,7 +214,6 @@ public final class VerdictJson {
   }
 
   private static Verdict read(JsonNode node) {
-
     return new Verdict(
         Validity.valueOf(node.path("verdict").asText().toUpperCase(Locale.ROOT)),
         node.path("checker").asText(),

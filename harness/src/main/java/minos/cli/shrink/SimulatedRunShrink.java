@@ -94,7 +94,6 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
   }
 
   private static String unseenFailure(String wrong, FailureReproducer.Reproduction found) {
-
     return "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
         .formatted(wrong, found.title());
   }

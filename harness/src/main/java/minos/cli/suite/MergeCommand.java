@@ -88,7 +88,6 @@ public final class MergeCommand implements Callable<Integer> {
   }
 
   private static SuiteFolder newest(Path results) throws BadArguments, FileAccessException {
-
     List<SuiteFolder> found = new ArrayList<>();
     for (Path name : RunFolder.foldersIn(results.resolve("suites"))) {
       found.addAll(SuiteFolder.all(results, name.getFileName().toString()));

@@ -54,7 +54,6 @@ public record HistoryReport(
 
   /** The page: the verdict, the contradiction, and all operations. */
   public String page() {
-
     Validity validity = summary.verdict().validity();
     String verdict = VerdictLine.verdict(validity, summary.property());
     MarkupWriter markup = Html.page(verdict + " · " + summary.name(), PageScript.REPORT, "");

@@ -163,7 +163,6 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
   }
 
   private Map<String, List<String>> ordered(Map<String, List<String>> values) {
-
     Map<String, List<String>> ordered = new TreeMap<>(Comparator.comparingInt(names::indexOf));
     ordered.putAll(values);
     return new LinkedHashMap<>(ordered);

@@ -96,7 +96,6 @@ final class ProcessNode implements ServerNode {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram begin() throws FaultNotInjected {
     try {
-
       RunningProgram begun = launcher.launch(name, violations);
       current = begun;
       starts++;

@@ -106,7 +106,6 @@ public final class ImageBuildContext {
   }
 
   private static void writeJar(Path code, OutputStream out) throws IOException {
-
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, NodeMain.class.getName());

@@ -190,7 +190,6 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   private void measureTransactions() throws IOException {
-
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
       measureTransactions(kind, Math.min(ops, 100_000), false);
       measureTransactions(kind, Math.min(ops, 100_000), true);

@@ -36,7 +36,6 @@ record FailoverBenchmark(RaftServers servers) {
   }
 
   private long killLeader(SocketClient client, int number) throws IOException {
-
     NodeId leader = Retry.until("a leader", LIMIT, servers::leader);
     long begun = systemNanos();
     servers.kill(leader.name());

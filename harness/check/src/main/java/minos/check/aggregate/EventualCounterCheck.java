@@ -44,7 +44,6 @@ final class EventualCounterCheck {
       if (part.f(operation).equals("add")) {
         counter.begin(operation, ends);
       } else if (ends && part.isOk(operation)) {
-
         counter.withinBounds(operation);
       }
     }

@@ -137,7 +137,6 @@ final class SessionOrder {
   }
 
   private Reason sentence(int before, int read) {
-
     Object key = history.keyAt(history.key(read));
     return Reason.of("A client went back%s: %s found %s, although %s had %s %s.")
         .formatted(

@@ -170,7 +170,6 @@ final class DenseRound {
       roundHeals.addFirst(
           steps.inject(faults.draw(is(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remaining));
     } else if (side == Side.NOBODY || steps.chance(style.restarts())) {
-
       restart(steps.chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
     }
     steps.addAll(earlierHeals);

@@ -65,7 +65,6 @@ public final class BallastProbe {
 
   /** Runs the event loop until it knows how much of the planned ballast the store takes. */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-
     try (SideClient client = new SideClient.Source(cluster, time, plan.limits().op()).open()) {
       return new BallastProbe(cluster, time, client, isStopped).find(plan.deep().ballast());
     }

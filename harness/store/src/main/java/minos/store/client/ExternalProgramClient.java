@@ -54,7 +54,6 @@ public final class ExternalProgramClient implements Client {
   }
 
   public static Completion completion(Op op, ClientProgramProtocol.Result result, String node) {
-
     if (result.type() == Op.Type.OK) {
       return new Completion(Op.Type.OK, result.historyValue(op), Map.of("node", node));
     }

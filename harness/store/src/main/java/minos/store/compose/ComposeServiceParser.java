@@ -59,7 +59,6 @@ record ComposeServiceParser(
           "working_dir");
 
   ComposeService parse() {
-
     return new ComposeService(
         name,
         new ComposeService.Place(service.file(), line),

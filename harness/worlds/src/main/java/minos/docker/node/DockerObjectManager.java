@@ -233,7 +233,6 @@ public final class DockerObjectManager {
   /** Creates a container that holds the network of a node whose image has no bash and iptables. */
   private String holder(NodeSpec node, String address, HostConfig host, Map<String, String> labels)
       throws ClusterFailed {
-
     Map<String, String> own = new HashMap<>(labels);
     own.remove(DockerLabels.NODE);
     CreateContainerCmd create =

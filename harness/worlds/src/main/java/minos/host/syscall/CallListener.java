@@ -127,7 +127,6 @@ final class CallListener implements AutoCloseable {
    * @param handler must answer each call, at once or later, unless its thread is to be killed
    */
   CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
-
     this.handler = handler;
     byte[] path = socketFile.toString().getBytes(StandardCharsets.UTF_8);
     if (path.length >= PATH_BYTES) {

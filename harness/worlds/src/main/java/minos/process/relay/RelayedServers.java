@@ -134,7 +134,6 @@ public final class RelayedServers implements Servers {
     Map<String, Integer> own = numbers(place, ports);
     Map<String, Integer> links = new LinkedHashMap<>();
     for (ServerPort port : ports) {
-
       links.put(port.name(), FreePorts.find());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
@@ -305,7 +304,6 @@ public final class RelayedServers implements Servers {
 
   @Override
   public void close() {
-
     programs.end();
     supervisors.close();
     relay.close();

@@ -128,7 +128,6 @@ final class ChangeLog {
 
   /** Whether two changes cannot have the same revision, which is that of one transaction. */
   private boolean excludes(Change known, Change change, Map<String, Change> same) {
-
     if (owners.containsKey(known.revision()) && !same.containsKey(change.key())) {
       return true;
     }

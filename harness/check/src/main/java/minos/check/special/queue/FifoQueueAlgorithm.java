@@ -60,7 +60,6 @@ public record FifoQueueAlgorithm(FifoMatch whole) implements SpecializedAlgorith
 
   @Override
   public Forgettable forgettable(int rank) {
-
     return new Forgettable(new DiscardableFifoCalls(whole).before(rank), Optional.empty());
   }
 
