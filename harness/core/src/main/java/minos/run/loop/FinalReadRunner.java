@@ -3,6 +3,7 @@ package minos.run.loop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -206,7 +207,8 @@ final class FinalReadRunner {
         reads, List.copyOf(missing), nanos, Optional.ofNullable(lastError), byNode);
   }
 
-  private void ended(Invocation invocation, Completion completion) {
+  private void ended(Invocation invocation, Completion actual) {
+    Completion completion = isFirstAndLate(actual) ? tooLate(actual) : actual;
     Object error = completion.extra().get("error");
     Object node = completion.extra().get("node");
     if (node != null) {
@@ -233,6 +235,18 @@ final class FinalReadRunner {
       Generator again = Generators.once(nextAttempt(invocation));
       feeder.add(Generators.from(recorder.nanos() + RETRY_NANOS, again));
     }
+  }
+
+  /** A store that promises to recover in 1 s has not done so by holding all reads for 3 s. */
+  private boolean isFirstAndLate(Completion completion) {
+    boolean isFirst = completion.type() == Op.Type.OK && reads == 0 && stage == Stage.WORKLOAD;
+    return isFirst && plan.limits().promisesRecovery() && isLate() && !isCutShort;
+  }
+
+  private static Completion tooLate(Completion answer) {
+    Map<String, Object> extra = new HashMap<>(answer.extra());
+    extra.put("error", "answered too late");
+    return new Completion(Op.Type.FAIL, null, extra);
   }
 
   private void noteReadOfWorkload(Invocation read, boolean isOk) {

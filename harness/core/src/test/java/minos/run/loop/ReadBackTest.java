@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.cluster.Client;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The final reads")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -96,6 +99,22 @@ class ReadBackTest {
     runs.time.after(9 * SECOND, () -> runs.system.vice = Vice.NONE);
 
     assertEquals(Validity.INVALID, withRecoveryInTwoSeconds());
+  }
+
+  /** Clients wait longer than the 7 s for which this store holds each request. */
+  @ParameterizedTest
+  @CsvSource({"2, INVALID", "8, VALID"})
+  void must_be_answered_within_the_promised_recovery(int seconds, Validity expected) {
+    runs.finalReads = Generators.once(new Invocation("read", 0L, null));
+    runs.limits =
+        RunTimeouts.DEFAULT
+            .afterClients(Duration.ofSeconds(10))
+            .promising(Duration.ofSeconds(seconds));
+    runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(expected, verdict.validity(), verdict::toString);
   }
 
   private Generator twoRounds() {
