@@ -101,7 +101,7 @@ class ReadBackTest {
     assertEquals(Validity.INVALID, withRecoveryInTwoSeconds());
   }
 
-  /** Clients wait longer than the 7 s for which this store holds each request. */
+  /** The store holds the last writes for 7 s, and then the first final read; clients wait. */
   @ParameterizedTest
   @CsvSource({"2, INVALID", "8, VALID"})
   void must_be_answered_within_the_promised_recovery(int seconds, Validity expected) {
@@ -111,6 +111,7 @@ class ReadBackTest {
             .afterClients(Duration.ofSeconds(10))
             .promising(Duration.ofSeconds(seconds));
     runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
+    runs.time.after(15 * SECOND, () -> runs.system.vice = Vice.NONE);
 
     Verdict verdict = RunTrustCheck.of(runs.run());
 
