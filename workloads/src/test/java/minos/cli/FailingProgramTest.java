@@ -75,6 +75,7 @@ class FailingProgramTest {
     assertTrue(out.toString().contains("exited with code 1"), out::toString);
   }
 
+  /** A write ends the server. A timer would race with the start, and so with the scenario's end. */
   @Tag("long")
   @Test
   void that_exits_is_shrunk_to_a_scenario_that_fails_again() throws Exception {
@@ -82,12 +83,12 @@ class FailingProgramTest {
         Files.writeString(
             folder.resolve("store.yaml"),
             """
-            command: sh -c 'sleep 0.5; exit 3'
+            command: sh -c 'until [ -e {data}/end ]; do sleep 0.02; done; exit 3'
             read: {command: "true"}
-            write: {command: "false", fail: 1}
+            write: {command: "sh -c 'touch {data}/end; sleep 0.5; exit 1'", fail: 1}
             """);
     int first = minos("run --system exec --nodes 1 --time 1s --faults none --program " + store);
-    int unused = minos("shrink latest --budget 2s");
+    int unused = minos("shrink latest --budget 8s"); // a run takes 2 s or more
 
     int again = minos("replay " + folder.resolve("latest/scenario.json"));
 
