@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -128,7 +129,9 @@ public record ServerLocation(
       return connect(from, address, port);
     } catch (IOException e) {
       // Only a server behind the relay may have ignored the address that it was given.
-      if (address.startsWith("127.") && !links.equals(ports)) {
+      if (address.startsWith("127.")
+          && !links.equals(ports)
+          && !(e instanceof SocketTimeoutException)) {
         return connect(from, LOCALHOST, port);
       }
       throw e;

@@ -1,6 +1,7 @@
 package minos.process.relay;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public final class RelayedServers implements Servers {
   private final Function<String, ServerPlan> plans;
   private final ServerSupervisors supervisors;
   private final Time time;
+  private final boolean usesLinks;
 
   /** Number among the clusters of this process. */
   private final int number = CLUSTERS.getAndIncrement() % RUNS;
@@ -74,7 +76,8 @@ public final class RelayedServers implements Servers {
       sites.put(node, site(node, folder, plans.apply(node).ports()));
     }
     this.plans = plans;
-    this.supervisors = new ServerSupervisors(setup, folder, locations(), plans);
+    this.usesLinks = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesLinks);
+    this.supervisors = new ServerSupervisors(setup, folder, locations(), plans, this::redirect);
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
     this.messages = new RelayedMessageLog(log, time, setup.nodes());
@@ -103,7 +106,8 @@ public final class RelayedServers implements Servers {
           supervisors.around(node, plans.apply(node).launch().prepare(site, locations())),
           startLimit(node),
           time,
-          output);
+          output,
+          () -> relay.ports().updateLinks(node));
     }
 
     @Override
@@ -226,9 +230,30 @@ public final class RelayedServers implements Servers {
   private void openLinks() throws IOException {
     for (ServerLocation site : sites.values()) {
       for (Map.Entry<String, Integer> link : site.links().entrySet()) {
-        relay.open(link.getValue(), site, site.ports().getOrDefault(link.getKey(), 0));
+        relay.ports().openLink(link.getValue(), site, site.ports().getOrDefault(link.getKey(), 0));
       }
     }
+    if (usesLinks) {
+      relay.ports().followServers();
+    }
+  }
+
+  /** The port of the relay that leads to a port of another server; empty to leave a call alone. */
+  private OptionalInt redirect(ServerLocation caller, InetSocketAddress target) {
+    String address = target.getAddress().getHostAddress();
+    boolean isLocalhost =
+        address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
+    for (ServerLocation server : sites.values()) {
+      if (server.links().containsValue(target.getPort())) {
+        relay.ports().updateLinks(server.node());
+      } else if (!usesLinks
+          && !server.equals(caller)
+          && (isLocalhost || server.address().equals(address))
+          && server.ports().containsValue(target.getPort())) {
+        return OptionalInt.of(relay.redirect(caller.node(), server, target));
+      }
+    }
+    return OptionalInt.empty();
   }
 
   @Override

@@ -19,6 +19,9 @@ final class RelayedStream {
   /** The maximum number of bytes in transit; when it is reached, the sender has to wait. */
   private static final int ROOM_BYTES = 1 << 22;
 
+  /** How long a reset waits for earlier data, which its receiver may never read. */
+  private static final long DRAIN_SECONDS = 5;
+
   private final TcpRelay relay;
   private final Time time;
   private final End from;
@@ -29,9 +32,25 @@ final class RelayedStream {
   private final Semaphore room = new Semaphore(ROOM_BYTES);
 
   /** One end of a connection, and the index of the node there. */
-  record End(Socket socket, int node) {}
+  static final class End {
+    private final Socket socket;
+    private final int node;
 
-  RelayedStream(TcpRelay relay, Time time, End from, End to, RelayedMessageLog log) {
+    /** Opens when nothing more from this end will be delivered. */
+    private final CountDownLatch drained = new CountDownLatch(1);
+
+    private volatile boolean hasSentEnd;
+
+    /** The kernel reports a reset once; if a write gets it, reads see an orderly end. */
+    private volatile boolean hasSentReset;
+
+    End(Socket socket, int node) {
+      this.socket = socket;
+      this.node = node;
+    }
+  }
+
+  private RelayedStream(TcpRelay relay, Time time, End from, End to, RelayedMessageLog log) {
     this.relay = relay;
     this.time = time;
     this.from = from;
@@ -59,7 +78,12 @@ final class RelayedStream {
     }
   }
 
-  void start() {
+  static void startBoth(TcpRelay relay, Time time, End one, End other, RelayedMessageLog log) {
+    new RelayedStream(relay, time, one, other, log).start();
+    new RelayedStream(relay, time, other, one, log).start();
+  }
+
+  private void start() {
     BlockingWork.start(this::read);
     Thread.ofVirtual().start(this::write);
   }
@@ -70,10 +94,12 @@ final class RelayedStream {
     try {
       InputStream in = from.socket.getInputStream();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        relay.beforeForwarding(from.node, false);
         long message = log.sent(from.node, to.node, names.of(buffer, count));
         TcpRelay.Fate fate = relay.travel(from.node, to.node, count);
         if (fate instanceof TcpRelay.Fate.Lost) {
           log.ended(message, from.node, to.node, "lost");
+          from.drained.countDown();
           swallow(in, buffer);
           return;
         }
@@ -95,6 +121,7 @@ final class RelayedStream {
           underWay.add(chunk);
         }
       }
+      from.hasSentEnd = true;
       underWay.add(end(due, false));
     } catch (IOException e) {
       underWay.add(end(due, true));
@@ -104,6 +131,7 @@ final class RelayedStream {
   }
 
   private DelayedChunk end(long due, boolean broken) {
+    relay.beforeForwarding(from.node, true);
     long next = Math.max(due + 1, time.nanos());
     return new DelayedChunk(time, next, new byte[0], broken, RelayedMessageLog.NONE);
   }
@@ -121,8 +149,9 @@ final class RelayedStream {
     try {
       for (DelayedChunk next = underWay.take(); !next.broken; next = underWay.take()) {
         if (next.bytes.length == 0) {
-          if (relay.awaitPassage(from.node, to.node)) {
+          if (!from.hasSentReset && relay.awaitPassage(from.node, to.node)) {
             finish();
+            from.drained.countDown();
             return;
           }
           break;
@@ -138,6 +167,8 @@ final class RelayedStream {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    from.drained.countDown();
+    room.release(ROOM_BYTES); // the reading thread may wait for it
     reset(from.socket);
     reset(to.socket);
     relay.close(from.socket, to.socket);
@@ -148,13 +179,28 @@ final class RelayedStream {
    *
    * @param hasPassed whether the chunk was beyond the place of a partition before that began
    */
-  private boolean deliver(DelayedChunk chunk, boolean hasPassed) throws IOException {
+  private boolean deliver(DelayedChunk chunk, boolean hasPassed) throws InterruptedException {
     boolean passes = hasPassed || relay.awaitPassage(from.node, to.node);
     log.ended(chunk.message, from.node, to.node, passes ? "arrived" : "cut");
-    if (passes) {
-      to.socket.getOutputStream().write(chunk.bytes);
+    if (passes && !send(chunk.bytes)) {
+      // The reset must not overtake what the receiver has sent before it closed the connection.
+      from.drained.countDown();
+      boolean unused = to.drained.await(DRAIN_SECONDS, TimeUnit.SECONDS);
+      return false;
     }
     return passes;
+  }
+
+  /** Returns false if the receiver has closed the connection. */
+  private boolean send(byte[] bytes) {
+    try {
+      to.socket.getOutputStream().write(bytes);
+      // Only the answer to data tells a closed connection from a half-closed one.
+      return !(to.hasSentEnd && SocketDiagnostics.isDisconnected(to.socket));
+    } catch (IOException e) {
+      to.hasSentReset = String.valueOf(e.getMessage()).contains("reset");
+      return false;
+    }
   }
 
   private void finish() throws IOException {

@@ -32,19 +32,24 @@ final class ServerProgram implements RunningProgram {
 
   /**
    * @param startLimit how long to wait until it listens
+   * @param onListening runs before it counts as ready
    */
   ServerProgram(
       ServerLocation site,
       LocalProgram command,
       Duration startLimit,
       Time time,
-      ProgramOutput outputFiles)
+      ProgramOutput outputFiles,
+      Runnable onListening)
       throws IOException {
     this.site = site;
     this.program = ProcessTree.start(command, outputFiles, site.node(), true);
     time.offload(
         () -> Polling.until(startLimit, () -> ready.isDone() || listens()),
-        listening -> ready.complete(silent.isEmpty()));
+        listening -> {
+          onListening.run();
+          ready.complete(silent.isEmpty());
+        });
   }
 
   private boolean listens() {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
@@ -51,16 +52,23 @@ public final class ServerSupervisors implements AutoCloseable {
   private final boolean watchesFiles;
 
   ServerSupervisors(
-      Setup setup, Path folder, List<ServerLocation> servers, Function<String, ServerPlan> plans)
+      Setup setup,
+      Path folder,
+      List<ServerLocation> servers,
+      Function<String, ServerPlan> plans,
+      BiFunction<ServerLocation, InetSocketAddress, OptionalInt> redirect)
       throws IOException {
     this.watchesFiles =
         !Collections.disjoint(setup.needs(), OF_FILES)
             && SupervisorProbe.here().filesObstacle().isEmpty();
-    boolean redirects =
+    boolean usesLinks = servers.stream().anyMatch(server -> plans.apply(server.node()).usesLinks());
+    boolean needsRelay =
         servers.size() > 1
             && (!Collections.disjoint(setup.needs(), OF_LINKS)
-                || setup.deployment().latency().isPresent())
-            && servers.stream().noneMatch(server -> plans.apply(server.node()).usesLinks())
+                || setup.deployment().latency().isPresent());
+    // Links need no supervisor, but one that is there anyway updates them before each connection.
+    boolean redirects =
+        (usesLinks ? watchesFiles : needsRelay)
             && SupervisorProbe.here().connectObstacle().isEmpty();
     CallKinds kinds = new CallKinds(setup.deployment().system() + setup.deployment().program());
     for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
@@ -69,7 +77,7 @@ public final class ServerSupervisors implements AutoCloseable {
       Supervisor.Watch watch =
           new Supervisor.Watch(
               watchesFiles ? calls(setup) : WatchedCalls.NONE,
-              redirects ? Optional.of(target -> link(server, servers, target)) : Optional.empty(),
+              redirects ? Optional.of(target -> redirect.apply(server, target)) : Optional.empty(),
               file -> logs.stream().anyMatch(log -> log.matches(file)),
               kinds);
       byNode.put(
@@ -85,22 +93,6 @@ public final class ServerSupervisors implements AutoCloseable {
     return setup.needsAny(Capability.SYSTEM_CALLS)
         ? WatchedCalls.DATA_WRITES
         : WatchedCalls.NO_WRITES;
-  }
-
-  /** The port of the relay that leads to a port of another server. */
-  private static OptionalInt link(
-      ServerLocation caller, List<ServerLocation> servers, InetSocketAddress target) {
-    String address = target.getAddress().getHostAddress();
-    boolean isLocalhost =
-        address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
-    return servers.stream()
-        .filter(
-            server -> !server.equals(caller) && (isLocalhost || server.address().equals(address)))
-        .flatMapToInt(server ->
-            server.ports().entrySet().stream()
-                .filter(port -> port.getValue() == target.getPort())
-                .mapToInt(port -> server.links().getOrDefault(port.getKey(), port.getValue())))
-        .findFirst();
   }
 
   LocalProgram around(String node, LocalProgram program) throws IOException {

@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
+import minos.host.cluster.ServerLocation;
 
 /**
  * Asks Linux for one TCP socket by its addresses, as ss(8) does; see sock_diag(7). That takes
@@ -31,7 +33,10 @@ final class SocketDiagnostics {
   private static final int ADDRESS_BYTES = 16;
   private static final int REPLY_BYTES = 512;
   private static final int TYPE_AT = 4;
+  private static final int STATE_AT = 17;
   private static final int INODE_AT = 84;
+  private static final byte TCP_LISTEN = 10;
+  private static final InetSocketAddress NO_PEER = new InetSocketAddress("0.0.0.0", 0);
 
   /** Empty if this kernel, or a filter of system calls, does not allow it. */
   static final Optional<SocketDiagnostics> HERE = open();
@@ -68,7 +73,37 @@ final class SocketDiagnostics {
   }
 
   /** The inode of the socket with these IPv4 addresses; empty if no process has it open. */
-  synchronized Optional<String> inode(InetSocketAddress local, InetSocketAddress remote) {
+  Optional<String> inode(InetSocketAddress local, InetSocketAddress remote) {
+    return find(local, remote)
+        .map(reply -> reply.getInt(INODE_AT))
+        .filter(inode -> inode != 0)
+        .map(Integer::toUnsignedString);
+  }
+
+  /**
+   * Whether a server is known not to listen on a port. Unlike a connection, it does not see this.
+   */
+  static boolean isClosed(ServerLocation server, int port) {
+    return HERE.isPresent()
+        && Stream.of(server.address(), ServerLocation.LOCALHOST)
+            .allMatch(address ->
+                HERE.get().find(new InetSocketAddress(address, port), NO_PEER).isEmpty());
+  }
+
+  /** Whether a connection is known to be gone, which Java shows only at the next write. */
+  static boolean isDisconnected(Socket own) {
+    return HERE.isPresent()
+        && HERE.get()
+            .find(
+                (InetSocketAddress) own.getLocalSocketAddress(),
+                (InetSocketAddress) own.getRemoteSocketAddress())
+            .filter(reply -> reply.get(STATE_AT) != TCP_LISTEN)
+            .isEmpty();
+  }
+
+  /** Finds the socket that would receive a packet: a connected one, or else a listening one. */
+  private synchronized Optional<ByteBuffer> find(
+      InetSocketAddress local, InetSocketAddress remote) {
     ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
     request.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST).putLong(0);
     request.put(AF_INET).put(IPPROTO_TCP).putShort((short) 0).putInt(-1); // in any state
@@ -86,10 +121,7 @@ final class SocketDiagnostics {
                 == REQUEST_BYTES
             && c.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue()
                 > INODE_AT
-            && reply.getShort(TYPE_AT) == SOCK_DIAG_BY_FAMILY
-            && reply.getInt(INODE_AT) != 0;
-    return isFound
-        ? Optional.of(Integer.toUnsignedString(reply.getInt(INODE_AT)))
-        : Optional.empty();
+            && reply.getShort(TYPE_AT) == SOCK_DIAG_BY_FAMILY;
+    return isFound ? Optional.of(reply) : Optional.empty();
   }
 }

@@ -2,9 +2,9 @@ package minos.process.relay;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,19 +29,21 @@ import minos.host.cluster.ServerLocation;
 import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
 import minos.link.PartitionPacketFilter;
-import minos.time.BlockingWork;
 import minos.time.Polling;
 import minos.time.Time;
 
 /**
  * A TCP proxy between servers: each server reaches the others through a port of Minos. Faults
  * affect the byte streams as they would through TCP: a lost packet delays everything behind it, and
- * a partition holds data back until it is healed. The caller is identified by the owner of its
- * socket.
+ * a partition holds data back until it is healed. The caller is identified by the port to which it
+ * was redirected, or else by the owner of its socket.
  */
 final class TcpRelay implements Network, AutoCloseable {
   private static final int PACKET_BYTES = 1500;
-  private static final int WAITING_CALLS = 128;
+
+  /** How long Linux tries to connect to a server whose backlog is full. */
+  private static final long CONNECT_NANOS = 127_000_000_000L;
+
   private static final long LOOK_AGAIN_MILLIS = 50;
   private static final Duration FIRST_CALL_LIMIT = Duration.ofSeconds(2);
 
@@ -59,6 +61,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private final long seed;
   private final ConnectionOwners connections;
   private final RelayedMessageLog log;
+  private final RelayPorts ports = new RelayPorts(this::connect);
   private final Set<AutoCloseable> open = ConcurrentHashMap.newKeySet();
 
   /** Number of connections between nodes so far. */
@@ -77,7 +80,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private Optional<Trouble> trouble = Optional.empty();
   private CountDownLatch release = new CountDownLatch(1);
   private boolean discards;
-  private boolean closed;
+  private volatile boolean closed;
 
   TcpRelay(
       Time time,
@@ -95,33 +98,39 @@ final class TcpRelay implements Network, AutoCloseable {
     this.links = new FaultyLinks(nodes, () -> RESEND, time::nanos, "Minos' relay between them");
   }
 
-  /**
-   * Opens a port through which others reach a server, both on 127.0.0.1 and on the server's own
-   * address, so that servers have different addresses, as in containers.
-   *
-   * @param link a free port
-   * @param port port of the server
-   */
-  void open(int link, ServerLocation site, int port) throws IOException {
-    for (String address : Set.copyOf(List.of(ServerLocation.LOCALHOST, site.address()))) {
-      ServerSocket door = new ServerSocket(link, WAITING_CALLS, InetAddress.getByName(address));
-      open.add(door);
-      Thread.ofVirtual().name("link to " + site.node()).start(() -> accept(door, site, port));
+  RelayPorts ports() {
+    return ports;
+  }
+
+  /** Returns the port of the relay to which a node is connected instead of a port of a server. */
+  int redirect(String caller, ServerLocation server, InetSocketAddress target) {
+    return rejects(nodes.indexOf(caller), nodes.indexOf(server.node()))
+        ? RelayPorts.REFUSING
+        : ports.redirect(caller, server, target);
+  }
+
+  private boolean rejects(int source, int target) {
+    lock.lock();
+    try {
+      return links.rejects() && !awaitPassage(source, target);
+    } finally {
+      lock.unlock();
     }
   }
 
-  private void accept(ServerSocket door, ServerLocation site, int port) {
-    while (!door.isClosed()) {
-      try {
-        Socket caller = door.accept();
-        BlockingWork.start(() -> connect(caller, site, port));
-      } catch (IOException e) {
-        // The port is closed, which ends this loop, or the caller has gone.
-      }
+  /** Updates the links to a node before a peer learns that it has opened a port, or has ended. */
+  void beforeForwarding(int source, boolean isEnd) {
+    if (source == PartitionPacketFilter.CLIENTS) {
+      return;
+    }
+    if (isEnd) {
+      ports.updateLinks(nodes.get(source));
+    } else {
+      ports.updateRefusingLinks(nodes.get(source));
     }
   }
 
-  private void connect(Socket caller, ServerLocation site, int port) {
+  private void connect(Socket caller, Optional<String> node, ServerLocation site, int port) {
     int target = nodes.indexOf(site.node());
     String address = caller.getInetAddress().getHostAddress();
     Socket server = null;
@@ -129,9 +138,9 @@ final class TcpRelay implements Network, AutoCloseable {
       caller.setTcpNoDelay(true);
       // Servers call one that is down many times a second, and finding a caller is expensive.
       if (!cuts) {
-        server = site.connect(address, port);
+        server = connectToServer(site, address, port);
       }
-      Optional<String> known = connections.caller(caller);
+      Optional<String> known = node.isPresent() ? node : connections.caller(caller);
       int source = known.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // If the caller is gone already, it is unknown whether a fault affects it.
       boolean mayCall = known.isPresent() || !(cuts || disturbs);
@@ -141,17 +150,30 @@ final class TcpRelay implements Network, AutoCloseable {
       if (source != PartitionPacketFilter.CLIENTS && source != target) {
         carried.incrementAndGet();
       }
-      server = server == null ? site.connect(address, port) : server;
+      server = server == null ? connectToServer(site, address, port) : server;
       open.add(caller);
       open.add(server);
       RelayedStream.End from = new RelayedStream.End(caller, source);
       RelayedStream.End to = new RelayedStream.End(server, target);
-      new RelayedStream(this, time, from, to, log).start();
-      new RelayedStream(this, time, to, from, log).start();
+      RelayedStream.startBoth(this, time, from, to, log);
     } catch (IOException e) {
-      RelayedStream.reset(caller); // As if nobody listened.
+      ports.updateLinks(site.node());
+      RelayedStream.reset(caller); // It is too late to refuse it.
       if (server != null) {
         RelayedStream.reset(server);
+      }
+    }
+  }
+
+  private Socket connectToServer(ServerLocation site, String from, int port) throws IOException {
+    long deadline = time.nanos() + CONNECT_NANOS;
+    while (true) {
+      try {
+        return site.connect(from, port);
+      } catch (SocketTimeoutException e) {
+        if (closed || time.nanos() > deadline) {
+          throw e;
+        }
       }
     }
   }
@@ -163,7 +185,7 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private static void closeQuietly(AutoCloseable one) {
+  static void closeQuietly(AutoCloseable one) {
     try {
       one.close();
     } catch (Exception e) {
@@ -345,6 +367,7 @@ final class TcpRelay implements Network, AutoCloseable {
     } finally {
       lock.unlock();
     }
+    ports.close();
     open.forEach(TcpRelay::closeQuietly);
   }
 }

@@ -70,7 +70,7 @@ class TcpRelayTest {
     ServerLocation site =
         new ServerLocation(
             "n2", 2, "127.0.1.2", Path.of("."), Map.of("peer", 1), Map.of("peer", 2), Set.of());
-    relay.open(link, site, port);
+    relay.ports().openLink(link, site, port);
   }
 
   @AfterEach

@@ -1,0 +1,95 @@
+package minos.process.relay;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import minos.time.BlockingWork;
+import org.jspecify.annotations.Nullable;
+
+/** A port of the relay, which either accepts or refuses connections. Thread-safe. */
+final class RelayPort implements AutoCloseable {
+  private static final int BACKLOG = 4096;
+
+  private final InetSocketAddress address;
+  private final Consumer<Socket> handler;
+
+  /** Never listens; keeps other programs from taking the port while it refuses connections. */
+  private final Socket reservation = new Socket();
+
+  private @Nullable Listener listener;
+
+  private record Listener(ServerSocket socket, CompletableFuture<?> ended) {}
+
+  /**
+   * Opens a port that accepts connections.
+   *
+   * @param handler runs on a thread of its own for each
+   */
+  RelayPort(InetSocketAddress address, Consumer<Socket> handler) throws IOException {
+    this.address = address;
+    this.handler = handler;
+    try {
+      if (SocketDiagnostics.HERE.isPresent()) {
+        reservation.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+        reservation.setReuseAddress(true); // connections of an earlier run may be in TIME_WAIT
+        reservation.bind(address);
+        reservation.setReuseAddress(false);
+      }
+      listen();
+    } catch (IOException e) {
+      reservation.close();
+      throw e;
+    }
+  }
+
+  int number() {
+    return address.getPort();
+  }
+
+  synchronized void listen() throws IOException {
+    if (listener != null || reservation.isClosed()) {
+      return;
+    }
+    ServerSocket socket = new ServerSocket();
+    try {
+      if (reservation.isBound()) {
+        socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+      }
+      socket.bind(address, BACKLOG);
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
+    listener =
+        new Listener(socket, CompletableFuture.runAsync(() -> accept(socket), BlockingWork::start));
+  }
+
+  private void accept(ServerSocket socket) {
+    while (!socket.isClosed()) {
+      try {
+        Socket caller = socket.accept();
+        BlockingWork.start(() -> handler.accept(caller));
+      } catch (IOException e) {
+        // The port is closed, which ends this loop, or the caller has gone.
+      }
+    }
+  }
+
+  synchronized void refuse() throws IOException {
+    if (listener != null) {
+      listener.socket().close();
+      listener.ended().join(); // the kernel listens until that thread has left its call
+      listener = null;
+    }
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    reservation.close();
+    refuse();
+  }
+}

@@ -1,0 +1,158 @@
+package minos.process.relay;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import minos.host.cluster.ServerLocation;
+import minos.local.FreePorts;
+import minos.log.MinosLog;
+import minos.time.BlockingWork;
+import minos.time.Polling;
+
+/**
+ * The ports through which connections enter the relay. They refuse a connection if its server
+ * would: stores retry after a refusal, but take a reset for the failure of a peer. Thread-safe.
+ */
+final class RelayPorts implements AutoCloseable {
+  /** Nothing can listen on this port, so the kernel refuses each connection to it. */
+  static final int REFUSING = 0;
+
+  private static final MinosLog LOG = MinosLog.of(RelayPorts.class);
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  private final Handler handler;
+  private final List<Link> links = new CopyOnWriteArrayList<>();
+  private final Map<Route, RelayPort> redirects = new HashMap<>();
+  private volatile boolean followsServers;
+  private volatile boolean closed;
+
+  /** Relays a connection to a port of a server. */
+  interface Handler {
+    /**
+     * @param source the calling node, if the port identifies it
+     */
+    void connect(Socket caller, Optional<String> source, ServerLocation server, int port);
+  }
+
+  private record Route(String source, InetSocketAddress target) {}
+
+  /** One {@code {PORT.link}} of a server. */
+  private static final class Link {
+    final ServerLocation server;
+    final int port;
+    final List<RelayPort> entries = new CopyOnWriteArrayList<>();
+    volatile boolean refuses;
+
+    Link(ServerLocation server, int port) {
+      this.server = server;
+      this.port = port;
+    }
+
+    synchronized void update() {
+      boolean isClosed = SocketDiagnostics.isClosed(server, port);
+      try {
+        for (RelayPort entry : entries) {
+          if (isClosed) {
+            entry.refuse();
+          } else {
+            entry.listen();
+          }
+        }
+        refuses = isClosed;
+      } catch (IOException e) {
+        LOG.warn("cannot update the link to port {} of {}: {}", port, server.node(), e.toString());
+      }
+    }
+  }
+
+  RelayPorts(Handler handler) {
+    this.handler = handler;
+  }
+
+  /**
+   * Opens a port through which others reach a server, both on 127.0.0.1 and on the server's own
+   * address, so that servers have different addresses, as in containers.
+   *
+   * @param number a free port
+   * @param port port of the server
+   */
+  void openLink(int number, ServerLocation server, int port) throws IOException {
+    Link link = new Link(server, port);
+    links.add(link);
+    for (String address : Set.copyOf(List.of(ServerLocation.LOCALHOST, server.address()))) {
+      link.entries.add(
+          new RelayPort(
+              new InetSocketAddress(address, number),
+              caller -> handler.connect(caller, Optional.empty(), server, port)));
+    }
+  }
+
+  /** From now on, a link listens only while its server does. */
+  void followServers() {
+    followsServers = SocketDiagnostics.HERE.isPresent();
+    links.forEach(Link::update);
+    BlockingWork.start(() -> {
+      while (followsServers && !closed) {
+        links.forEach(Link::update);
+        Polling.pause(POLL);
+      }
+    });
+  }
+
+  /** Updates the links to a node at once, since a peer may connect before the next poll. */
+  void updateLinks(String node) {
+    update(link -> link.server.node().equals(node));
+  }
+
+  /** The same for those that refuse connections, which is cheap enough for each message. */
+  void updateRefusingLinks(String node) {
+    update(link -> link.refuses && link.server.node().equals(node));
+  }
+
+  private void update(Predicate<Link> wanted) {
+    if (followsServers) {
+      links.stream().filter(wanted).forEach(Link::update);
+    }
+  }
+
+  /**
+   * Returns the port for a redirected connection. Each caller has its own, which identifies it even
+   * if it closes the connection at once.
+   */
+  synchronized int redirect(String source, ServerLocation server, InetSocketAddress target) {
+    if (closed || SocketDiagnostics.isClosed(server, target.getPort())) {
+      return REFUSING;
+    }
+    return redirects
+        .computeIfAbsent(new Route(source, target), route -> open(route, server))
+        .number();
+  }
+
+  private RelayPort open(Route route, ServerLocation server) {
+    try {
+      return new RelayPort(
+          new InetSocketAddress(route.target().getAddress(), FreePorts.find()),
+          caller ->
+              handler.connect(
+                  caller, Optional.of(route.source()), server, route.target().getPort()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    links.forEach(link -> link.entries.forEach(TcpRelay::closeQuietly));
+    redirects.values().forEach(TcpRelay::closeQuietly);
+  }
+}
