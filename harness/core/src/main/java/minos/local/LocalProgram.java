@@ -31,7 +31,11 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
           .or(() ->
               find("perl")
                   .map(perl ->
-                      List.of(perl.toString(), "-MPOSIX", "-e", "setsid; exec @ARGV; exit 127")))
+                      List.of(
+                          perl.toString(),
+                          "-MPOSIX",
+                          "-e",
+                          "setsid; exec {$ARGV[0]} @ARGV; exit 127")))
           .orElse(List.of());
 
   public static LocalProgram of(String... words) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import minos.history.JsonValueNormalizer;
 import minos.json.JsonTrees;
 import minos.local.LocalProgram;
+import minos.local.ProcessGroups;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ public record UserProgram(String title, LocalProgram command) {
    */
   RunningUserProgram start() {
     try {
-      return new RunningUserProgram(this, command.builder().start());
+      return new RunningUserProgram(this, ProcessGroups.start(command));
     } catch (IOException e) {
       throw failure("does not start: " + e.getMessage());
     }

@@ -44,6 +44,7 @@ final class CleanupWatchdog implements AutoCloseable {
       started =
           Optional.of(
               LocalProgram.of("sh", "-c", SCRIPT, "minos-watch", folder.toString())
+                  .detached()
                   .builder()
                   .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                   .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -14,6 +14,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import minos.local.ProcessGroups;
+import minos.local.ScriptInterpreter;
 import minos.time.RealTime;
 
 /**
@@ -51,19 +53,19 @@ public final class ProcessTree {
   public static ProcessTree start(
       LocalProgram command, ProgramOutput outputFiles, String node, boolean silent)
       throws IOException {
-    ProcessBuilder builder =
+    LocalProgram labelled =
         command
             .with(OrphanProcessKiller.labels())
-            .with(CleanupWatchdog.labels(outputFiles.folder()))
-            .builder();
-    builder.redirectError(Redirect.appendTo(outputFiles.file(node, ProgramOutput.ERRORS).toFile()));
-    if (silent) {
-      // A full pipe that nobody reads would block it.
-      builder.redirectOutput(
-          Redirect.appendTo(outputFiles.file(node, ProgramOutput.OUTPUT).toFile()));
-    }
+            .with(CleanupWatchdog.labels(outputFiles.folder()));
+    Redirect errors = Redirect.appendTo(outputFiles.file(node, ProgramOutput.ERRORS).toFile());
+    // A full pipe that nobody reads would block it.
+    Redirect output =
+        silent
+            ? Redirect.appendTo(outputFiles.file(node, ProgramOutput.OUTPUT).toFile())
+            : Redirect.PIPE;
     try {
-      return new ProcessTree(builder.start());
+      return new ProcessTree(
+          ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)));
     } catch (IOException e) {
       throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
     }

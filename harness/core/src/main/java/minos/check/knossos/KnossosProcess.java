@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import minos.local.ClassPaths;
 import minos.local.LocalProgram;
+import minos.local.ProcessGroups;
 import minos.model.Models;
 
 /** Runs Knossos in a JVM of its own, and exchanges one line per request and answer. */
@@ -33,17 +34,16 @@ final class KnossosProcess implements AutoCloseable {
    */
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     errors = Files.createTempFile("minos-knossos-", ".log");
-    process =
+    LocalProgram program =
         LocalProgram.java()
             .and(
                 "-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ClassPaths.of(KnossosMain.class, Models.class) + File.pathSeparator + classPath,
-                KnossosMain.class.getName())
-            .builder()
-            .redirectError(errors.toFile())
-            .start();
+                KnossosMain.class.getName());
+    File log = errors.toFile();
+    process = ProcessGroups.start(program, it -> it.redirectError(log));
     Thread.ofVirtual().start(this::listen);
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import minos.cluster.AnswerBuffer;
 import minos.cluster.UnreadableAnswerException;
 import minos.local.LocalProgram;
+import minos.local.ProcessGroups;
 import minos.process.OrphanProcessKiller;
 
 /**
@@ -30,7 +31,7 @@ record CommandRunner(Path folder) {
     Process process;
     try {
       process =
-          StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()).builder().start();
+          ProcessGroups.start(StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()));
     } catch (IOException e) {
       return new RequestResult.NotSent(String.valueOf(e.getMessage()));
     }

@@ -23,7 +23,7 @@ import minos.host.syscall.Supervisor;
 import minos.host.syscall.SupervisorProbe;
 import minos.host.syscall.WatchedCalls;
 import minos.local.LocalProgram;
-import minos.process.ScriptInterpreter;
+import minos.local.ScriptInterpreter;
 
 /** The supervisors of a cluster's servers; none if its faults need none. */
 public final class ServerSupervisors implements AutoCloseable {

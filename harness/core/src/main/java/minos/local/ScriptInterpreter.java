@@ -1,4 +1,4 @@
-package minos.process;
+package minos.local;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import minos.local.LocalProgram;
 
 /**
  * Finds out whether the interpreter of a script is missing, which the operating system reports as
@@ -27,7 +26,7 @@ public final class ScriptInterpreter {
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
   public static Optional<String> missing(LocalProgram command) {
     String program = command.words().getFirst();
-    File folder = command.folder().toFile();
+    File folder = command.folder().toAbsolutePath().toFile();
     return find(program, folder)
         .flatMap(ScriptInterpreter::of)
         .filter(interpreter -> !in(folder, interpreter).exists())
@@ -42,14 +41,15 @@ public final class ScriptInterpreter {
             .formatted(interpreter, script);
   }
 
-  private static Optional<File> find(String program, File folder) {
+  /** Finds the file of a program as Java does: on the PATH of Minos. */
+  static Optional<File> find(String program, File folder) {
     if (program.contains("/")) {
       return Optional.of(in(folder, program)).filter(File::isFile);
     }
     String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
     return Stream.of(path.split(File.pathSeparator, -1))
         .map(place -> new File(in(folder, place), program))
-        .filter(File::isFile)
+        .filter(file -> file.isFile() && file.canExecute())
         .findFirst();
   }
 

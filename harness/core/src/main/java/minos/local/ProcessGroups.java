@@ -1,0 +1,95 @@
+package minos.local;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Starts programs in process groups of their own. A terminal sends Ctrl-C to the whole group of
+ * Minos, where it would end servers, clients and models that a stopping run still needs. A watchdog
+ * kills the groups when Minos ends, however it ends.
+ */
+public final class ProcessGroups {
+  /** These need the terminal for their credentials, and the watchdog could not kill them. */
+  private static final Pattern CHANGES_USER = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
+
+  /** Reads which groups begin and end, and kills those that are left at the end of its input. */
+  private static final String SCRIPT =
+      """
+      trap '' HUP INT TERM
+      groups=' '
+      while read -r event id; do
+        case $event in
+          began) groups="$groups$id " ;;
+          ended) groups="${groups%% $id *} ${groups#* $id }" ;;
+        esac
+      done
+      for id in $groups; do
+        kill -s KILL -- "-$id" || kill -s KILL "$id"
+      done
+      """;
+
+  private static final Optional<Process> WATCHDOG = startWatchdog();
+
+  private ProcessGroups() {}
+
+  private static Optional<Process> startWatchdog() {
+    try {
+      return Optional.of(
+          LocalProgram.of("sh", "-c", SCRIPT, "minos-groups")
+              .detached()
+              .builder()
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start());
+    } catch (IOException e) {
+      return Optional.empty(); // No shell here.
+    }
+  }
+
+  public static Process start(LocalProgram program) throws IOException {
+    return start(program, UnaryOperator.identity());
+  }
+
+  /**
+   * @param streams chooses where the streams of the program go
+   */
+  public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> streams)
+      throws IOException {
+    List<String> words = new ArrayList<>(program.words());
+    // A program that cannot start must fail with an exception, not with an exit code of setsid.
+    Optional<File> executable =
+        ScriptInterpreter.find(words.getFirst(), program.folder().toAbsolutePath().toFile())
+            .filter(file -> file.canExecute() && ScriptInterpreter.missing(program).isEmpty());
+    if (executable.isEmpty()
+        || WATCHDOG.filter(Process::isAlive).isEmpty()
+        || CHANGES_USER.matcher(String.join(" ", words)).find()) {
+      return streams.apply(program.builder()).start();
+    }
+    if (program.environment().containsKey("PATH")) {
+      words.set(0, executable.get().toString()); // setsid would search that PATH
+    }
+    LocalProgram detached =
+        new LocalProgram(words, program.folder(), program.environment()).detached();
+    Process process = streams.apply(detached.builder()).start();
+    report("began", process);
+    var unused = process.onExit().thenRun(() -> report("ended", process));
+    return process;
+  }
+
+  private static synchronized void report(String event, Process process) {
+    try {
+      OutputStream input = WATCHDOG.orElseThrow().getOutputStream();
+      input.write((event + " " + process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
+      input.flush();
+    } catch (IOException e) {
+      // Somebody has killed the watchdog; later programs stay in the group of Minos.
+    }
+  }
+}
