@@ -1,0 +1,8 @@
+# Needs Python's module lmdb.
+name: LMDB
+variables: {sync: ["on", "off"]}
+command: python3 embedded.py {address} {client} {data}/db lmdb {var.sync}
+ports: [client]
+read: {http: "GET http://{address}:{client}/{key}"}
+write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
+delete: {http: "DELETE http://{address}:{client}/{key}"}

@@ -1,0 +1,7 @@
+name: Node.js
+variables: {sync: ["on", "off"]}
+command: node log.mjs {ip} {client} {data}/log {var.sync}
+ports: [client]
+read: {http: "GET http://{address}:{client}/{key}"}
+write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
+delete: {http: "DELETE http://{address}:{client}/{key}"}
