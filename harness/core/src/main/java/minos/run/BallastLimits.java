@@ -8,13 +8,20 @@ import java.util.OptionalInt;
  *
  * @param valueBytes size of the largest value; 0 for numbers only, empty for no ballast at all
  * @param reason why there is no more; empty if the store takes all that the test asks for
+ * @param isSuspect whether the store has acknowledged a value of that size, and then returned
+ *     something else
  */
-public record BallastLimits(OptionalInt valueBytes, boolean deletes, Optional<String> reason) {
+public record BallastLimits(
+    OptionalInt valueBytes, boolean deletes, Optional<String> reason, boolean isSuspect) {
   public static final BallastLimits OFF =
       new BallastLimits(OptionalInt.empty(), false, Optional.empty());
 
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
   public static final MemorySize USUAL_SIZE = new MemorySize(1 << 20);
+
+  public BallastLimits(OptionalInt valueBytes, boolean deletes, Optional<String> reason) {
+    this(valueBytes, deletes, reason, false);
+  }
 
   public static BallastLimits none(String reason) {
     return new BallastLimits(OptionalInt.empty(), false, Optional.of(reason));

@@ -35,6 +35,7 @@ final class BallastChanges {
   private final BallastLedger ledger;
   private final int bytesMax;
   private final boolean deletes;
+  private final boolean isSuspect;
   private Seed seed;
   private long totalBytes;
 
@@ -42,6 +43,7 @@ final class BallastChanges {
     this.ledger = ledger;
     this.bytesMax = limits.valueBytes().orElse(0);
     this.deletes = limits.deletes();
+    this.isSuspect = limits.isSuspect();
     this.seed = seed;
   }
 
@@ -52,6 +54,9 @@ final class BallastChanges {
   BallastLedger.Change next() {
     totalBytes += OVERHEAD_BYTES;
     List<BallastLedger.Key> keys = ledger.keys();
+    if (isSuspect && !hasLastingValue(keys)) {
+      return write(ledger.addKey(), bytesMax, bytesMax);
+    }
     boolean isLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES / 2 && oneIn(40);
     Optional<BallastLedger.Key> old =
         oneIn(Math.max(4, keys.size() / KEYS_BEFORE_SLOWING)) ? Optional.empty() : oldKey(isLarge);
@@ -65,6 +70,11 @@ final class BallastChanges {
     return deletes && oneIn(6)
         ? ledger.delete(key)
         : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
+  }
+
+  private static boolean hasLastingValue(List<BallastLedger.Key> keys) {
+    return IntStream.range(0, keys.size())
+        .anyMatch(at -> at % 2 == 0 && keys.get(at).isAcknowledged());
   }
 
   /** Looks further if a key may not change, as after a change of unknown outcome. */

@@ -80,6 +80,10 @@ final class BallastLedger {
       this.number = number;
     }
 
+    boolean isAcknowledged() {
+      return acknowledged != null;
+    }
+
     boolean mayChange() {
       return open == null && readers == 0;
     }

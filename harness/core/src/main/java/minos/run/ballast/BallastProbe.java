@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which ballast a store takes, before any fault: a number, ever larger texts, a delete.
- * What it does not return unchanged now is a limit of the store, and no violation.
+ * What it refuses is a limit of the store. What it acknowledges and then damages is not: the run
+ * writes such values again, and checks them like all ballast.
  */
 public final class BallastProbe {
   /** More than a probe ever sends. */
@@ -48,6 +49,9 @@ public final class BallastProbe {
 
   /** Whether the latest step has sent a change that the store did not clearly refuse. */
   private boolean mayHaveStored;
+
+  /** A successful read in the latest step that did not return the acknowledged value. */
+  private Optional<Completion> wrongRead = Optional.empty();
 
   /**
    * @param mayHaveHarmed whether the store may have kept something that it cannot handle, as a text
@@ -88,7 +92,14 @@ public final class BallastProbe {
     int taken = 0;
     for (int size : SIZES.stream().map(it -> Math.min(it, wantedBytes)).distinct().toList()) {
       mayHaveStored = false;
+      wrongRead = Optional.empty();
       refusal = roundTrip(size);
+      if (wrongRead.isPresent() && (taken > 0 || isCutShort(wrongRead.get().value(), size))) {
+        String reason =
+            "a text of %s was not read back at the start".formatted(BallastLimits.size(size));
+        return new Result(
+            new BallastLimits(OptionalInt.of(size), deletes, Optional.of(reason), true), true);
+      }
       if (refusal.isPresent()) {
         String reason =
             "a text of %s failed at the start (%s)"
@@ -104,6 +115,19 @@ public final class BallastProbe {
       Completion unused = client.await(BallastValue.delete(key), nodes.get(node));
     }
     return new Result(new BallastLimits(OptionalInt.of(taken), deletes, Optional.empty()), false);
+  }
+
+  /**
+   * Whether the first text came back without its end. Any other result, such as 0, means that the
+   * store or its description is made for numbers; so does a pattern like {@code \w+}, which stops
+   * at the dash.
+   */
+  private boolean isCutShort(@Nullable Object found, int size) {
+    String written = new BallastValue(key, 1, size).content().toString();
+    return found instanceof String start
+        && start.length() > 1
+        && written.startsWith(start)
+        && !written.startsWith(start + "-");
   }
 
   /** Writes a value to a new key, and reads it; returns what went wrong. */
@@ -139,6 +163,7 @@ public final class BallastProbe {
         return Optional.empty();
       }
       if (time.nanos() >= end || pause()) {
+        wrongRead = isOk ? Optional.of(read) : Optional.empty();
         return Optional.of(
             isOk
                 ? "a read returned " + BallastValue.describe(read.value())
