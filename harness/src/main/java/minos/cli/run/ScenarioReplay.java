@@ -24,6 +24,8 @@ import minos.results.FileAccessException;
 import minos.results.Scenario;
 import minos.time.Durations;
 import minos.time.RealTime;
+import minos.untested.NotTested;
+import minos.untested.NotTestedText;
 
 /**
  * Repeats a scenario often enough to tell whether its failure is gone, and says what the result
@@ -47,6 +49,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
         runs::stop,
         runs::abandon);
     List<Validity> verdicts = new ArrayList<>();
+    List<List<NotTested>> notTested = new ArrayList<>();
     runs.run(result -> {
       console.say(
           "%3d of %d  %-16s %s"
@@ -63,15 +66,26 @@ record ScenarioReplay(Console console, Scenario scenario) {
                 report -> console.print(TerminalReport.brief(report, console.columns(), true)));
       }
       verdicts.add(result.validity());
+      notTested.add(result.attempt().notTested());
     });
+    if (!verdicts.contains(Validity.INVALID)) {
+      NotTestedText.brief(NotTested.commonTo(notTested), "the report of a run")
+          .forEach(line -> console.say("  not tested  " + Paint.harmless(line)));
+    }
     console.say(
         summary(
             Collections.frequency(verdicts, Validity.INVALID),
             Collections.frequency(verdicts, Validity.VALID),
             verdicts.size()));
-    return ExitCode.of(
-        verdicts.stream()
-            .reduce(verdicts.size() == count ? Validity.VALID : Validity.UNKNOWN, Validity::and));
+    return ExitCode.of(validity(verdicts, count));
+  }
+
+  /**
+   * Passes confirm a fix only if all planned runs took place, and the scenario is known to fail.
+   */
+  Validity validity(List<Validity> verdicts, int planned) {
+    boolean canConfirm = verdicts.size() == planned && scenario.failed() > 0;
+    return verdicts.stream().reduce(canConfirm ? Validity.VALID : Validity.UNKNOWN, Validity::and);
   }
 
   /** The lowest rate of failures that fits the recorded runs. */
