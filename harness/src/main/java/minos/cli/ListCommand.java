@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import minos.check.aggregate.AggregateChecks;
 import minos.cli.options.ResolvedRun;
+import minos.cluster.PowerLossRule;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
@@ -187,6 +188,9 @@ final class ListCommand implements Callable<Integer> {
     settings.put(
         WorkloadSettings.BALLAST,
         "largest value of a described store's ballast: 1k to 1m, or off (1m under dense faults)");
+    settings.put(
+        PowerLossRule.SETTING,
+        "what plain processes can lose: linux (as on ext4 or XFS; default), or posix (more)");
     workloads.forEach(workload -> settings.putAll(workload.settings()));
     return settings;
   }

@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param torn bytes at the ends of files that were not fsynced, but that it has kept
  * @param unsynced files that have lost bytes, if they are known
  * @param undone files whose creation, renaming or removal it has undone
- * @param blindness why it could take nothing
+ * @param blindness what it had to spare, since Minos could not see whether that was synced
+ * @param isOnlyPosix whether it has left a state that POSIX allows, but neither ext4 nor XFS
  */
 public record DiskUse(
     String folders,
@@ -23,9 +24,21 @@ public record DiskUse(
     long torn,
     List<String> unsynced,
     List<String> undone,
-    Optional<String> blindness) {
+    Optional<String> blindness,
+    boolean isOnlyPosix) {
   private static final String UNSYNCED = "; files that were not synced: ";
   private static final String UNDONE = "; changes of names in an unsynced folder were undone: ";
+
+  public DiskUse(
+      String folders,
+      long written,
+      OptionalLong lost,
+      long torn,
+      List<String> unsynced,
+      List<String> undone,
+      Optional<String> blindness) {
+    this(folders, written, lost, torn, unsynced, undone, blindness, false);
+  }
 
   public DiskUse(String folders, long written, OptionalLong lost, long torn) {
     this(folders, written, lost, torn, List.of(), List.of(), Optional.empty());
@@ -38,10 +51,11 @@ public record DiskUse(
 
   /** Describes it in one line, as evidence. */
   public String describe(String node) {
-    if (blindness.isPresent()) {
-      return node + " lost nothing: " + blindness.get();
+    String spared = blindness.map(what -> "; Minos had to spare " + what).orElse("");
+    if (blindness.isPresent() && unsynced.isEmpty() && undone.isEmpty()) {
+      return node + " lost nothing" + spared;
     }
-    if (written == 0) {
+    if (written == 0 && undone.isEmpty()) {
       return "%s had written nothing to %s; name its data folders in 'data'"
           .formatted(node, folders);
     }
@@ -55,7 +69,9 @@ public record DiskUse(
             ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
             : "")
         + listed(UNSYNCED, unsynced)
-        + listed(UNDONE, undone);
+        + listed(UNDONE, undone)
+        + (isOnlyPosix ? "; only POSIX allows this loss, neither ext4 nor XFS" : "")
+        + spared;
   }
 
   /** Whether a stored line of evidence names files that have lost something. */

@@ -66,6 +66,16 @@ public interface Node {
     throw cannot("have its CPU or memory limited");
   }
 
+  /**
+   * Keeps a running node from syncing until {@link #losePower}, so that several can lose their
+   * power as if at one instant.
+   *
+   * @return whether it has paused the node, and wants it resumed once all others are prepared
+   */
+  default boolean preparePowerLoss() throws FaultNotInjected {
+    return false;
+  }
+
   /** Simulates a power loss: kills the process, and loses all writes not yet fsynced. */
   default void losePower() throws FaultNotInjected {
     throw cannot("simulate a power loss");

@@ -12,11 +12,41 @@ public interface SystemCalls {
 
   /** Data that a real disk could lose, but that a power loss of plain processes leaves. */
   enum Spared {
-    SYNCHRONOUS_FILE,
-    MOVE_BETWEEN_FOLDERS,
-    FAILED_SYNC,
-    UNNAMED_FILE,
-    LARGE_FILE
+    ASYNCHRONOUS_IO("what is written with io_uring or AIO", "let the store use ordinary calls"),
+    UNREADABLE_CALLS(
+        "what is written by a process whose calls Minos may not read",
+        "keep the server in the foreground, or run as root"),
+    UNSEEN_SYNCHRONOUS_WRITES(
+        "writes beside an O_DSYNC descriptor that Minos could not follow",
+        "raise --time: it can after a restart"),
+    MOVED_IN_FILE(
+        "a file that was moved into {data} without a sync", "let the store create it in {data}"),
+    LARGE_FILE(
+        "overwritten pages beyond the first 128 MB of the files",
+        "let the store use smaller files"),
+    FOLDER_RENAME("some renames of folders, or between folders", "review that code"),
+    FAILED_SYNC("the data of a failed fsync", "review that code");
+
+    private final String what;
+    private final String remedy;
+
+    Spared(String what, String remedy) {
+      this.what = what;
+      this.remedy = remedy;
+    }
+
+    public String what() {
+      return what;
+    }
+
+    public String remedy() {
+      return remedy;
+    }
+
+    /** Whether a power loss that has spared it is not effective. */
+    public boolean mayHideMissingSync() {
+      return this != FOLDER_RENAME && this != FAILED_SYNC;
+    }
   }
 
   /**

@@ -9,6 +9,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Grudge;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.fault.target.ExplicitTargetNodes;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +104,13 @@ public record FaultRecord(
   /** Whether clients could have seen its harm. */
   public boolean observed() {
     return proven() && exposure.unobserved().isEmpty();
+  }
+
+  /**
+   * Whether it has cut the power of all nodes that faults may hit. Replicas hide a smaller loss.
+   */
+  public boolean isBlackout(Roles roles) {
+    return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isHit));
   }
 
   /** A copy of a fault whose harm clients could not have seen. */

@@ -169,4 +169,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   private Fault listed(ExplicitTargetNodes nodes) {
     return isBetweenNodes() ? new Fault.Partition(this, nodes) : new Fault.OnNodes(this, nodes);
   }
+
+  /** Whether it cuts the power of its nodes at once, without waiting for a system call. */
+  default boolean losesPower() {
+    return this == BuiltInFaultType.POWER_LOSS || this == BuiltInFaultType.POWER_LOSS_TORN;
+  }
 }

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Deployment;
+import minos.cluster.PowerLossRule;
+import minos.fault.BuiltInFaultType;
 import minos.json.JsonTrees;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.run.WorkloadSettings;
 import minos.schema.StoredJsonFormat;
 
 /**
@@ -25,7 +28,9 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
   public String toJson() {
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     about.forEach(root.putArray("about")::add);
-    TestJson.write(test, root.put("failed", failed).put("runs", runs).putObject("test"));
+    TestJson.write(
+        withDefault(test, PowerLossRule.LINUX),
+        root.put("failed", failed).put("runs", runs).putObject("test"));
     return JsonTrees.text(root);
   }
 
@@ -52,7 +57,26 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
         throw new IllegalArgumentException("unknown key '" + field.getKey() + "' in 'test'");
       }
     }
-    return Optional.of(new Scenario(JsonTrees.texts(root.path("about")), test, failed, runs));
+    // Version 0.4.0 had only the rule of POSIX, and did not store it.
+    return Optional.of(
+        new Scenario(
+            JsonTrees.texts(root.path("about")),
+            withDefault(test, PowerLossRule.POSIX),
+            failed,
+            runs));
+  }
+
+  /** Names a rule in the settings of a test that depends on one and has none. */
+  private static Test withDefault(Test test, PowerLossRule rule) {
+    boolean losesPower =
+        test.faults().script().stream()
+            .flatMap(script -> script.entries().stream())
+            .map(entry -> entry.fault().type())
+            .anyMatch(type -> type.losesPower() || type == BuiltInFaultType.POWER_LOSS_AT_CALL);
+    WorkloadSettings named = new WorkloadSettings(Map.of(PowerLossRule.SETTING, rule.label()));
+    return losesPower && test.deployment().world().relaysMessages()
+        ? test.with(test.clients().with(named.and(test.clients().settings())))
+        : test;
   }
 
   /**

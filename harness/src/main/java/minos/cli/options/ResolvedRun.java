@@ -26,6 +26,7 @@ import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
 import minos.cluster.Deployment;
+import minos.cluster.PowerLossRule;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
@@ -135,7 +136,8 @@ public record ResolvedRun(
     BadArguments.unless(
         !system.needsProgram() || !options.get(PROGRAM).isBlank(),
         "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
-    for (String name : List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS)) {
+    for (String name :
+        List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS, PowerLossRule.SETTING)) {
       BadArguments.unless(
           !options.get(SET).containsKey(name)
               || system instanceof DescribedStore

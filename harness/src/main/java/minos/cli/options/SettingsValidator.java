@@ -9,6 +9,7 @@ import minos.check.Checker;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cluster.ClientContractViolationException;
+import minos.cluster.PowerLossRule;
 import minos.generate.Generator;
 import minos.run.ClientPlan;
 import minos.run.RunChecker;
@@ -22,6 +23,7 @@ public final class SettingsValidator {
           WorkloadSettings.AVAILABILITY,
           WorkloadSettings.BALLAST,
           WorkloadSettings.READS,
+          PowerLossRule.SETTING,
           RunChecker.SETTING);
 
   private SettingsValidator() {}
@@ -40,6 +42,7 @@ public final class SettingsValidator {
       int unusedFactor = options.settings().surge();
       OptionalInt unusedBytes = options.settings().ballastBytes();
       String unusedPromise = options.settings().reads();
+      PowerLossRule unusedRule = PowerLossRule.in(options.settings().values());
       Generator unusedLoad = chosen.generator(options);
       Checker unusedChecker = chosen.checker(options);
     } catch (IllegalArgumentException e) {

@@ -7,6 +7,7 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.ServerCluster;
+import minos.host.cluster.Servers;
 import minos.host.cluster.StoreAdapter;
 import minos.log.MinosLog;
 import minos.process.ClientPrograms;
@@ -43,22 +44,34 @@ final class DescribedClusterStarter {
     keys.notice().ifPresent(line -> LOG.info("{}", line));
     keys.notice().ifPresent(setup.progress()::notice);
     StoreWorld world = StoreWorld.of(setup.deployment().world());
-    Optional<ClientPrograms> programs =
-        runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
-    try {
-      StoreWorld.Prepared prepared = world.prepare(store, setup, time);
-      reached.accept(prepared.cluster());
-      Supplier<StoreAdapter> adapter =
-          () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
-      return store.attached().isPresent()
-          ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
-          : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
-    } catch (ClusterFailed e) {
-      programs.ifPresent(ClientPrograms::close);
-      throw world.explain(e, store, setup);
-    } catch (RuntimeException e) {
-      programs.ifPresent(ClientPrograms::close);
-      throw e;
+    while (true) {
+      Optional<ClientPrograms> programs =
+          runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
+      Optional<Servers> servers = Optional.empty();
+      try {
+        StoreWorld.Prepared prepared = world.prepare(store, setup, time);
+        servers = Optional.of(prepared.servers());
+        reached.accept(prepared.cluster());
+        Supplier<StoreAdapter> adapter =
+            () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
+        return store.attached().isPresent()
+            ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
+            : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
+      } catch (ClusterFailed e) {
+        programs.ifPresent(ClientPrograms::close);
+        Optional<StoreWorld> fallback =
+            servers.isEmpty() ? Optional.empty() : world.fallback(servers.get(), e);
+        if (fallback.isEmpty()) {
+          throw world.explain(e, store, setup);
+        }
+        setup
+            .progress()
+            .notice("starting again with fewer kinds of faults, since " + e.getMessage());
+        world = fallback.get();
+      } catch (RuntimeException e) {
+        programs.ifPresent(ClientPrograms::close);
+        throw e;
+      }
     }
   }
 }

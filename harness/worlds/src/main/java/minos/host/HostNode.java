@@ -283,6 +283,14 @@ public class HostNode implements ServerNode {
 
   /** Simulates a power loss: kills the process, and drops all writes not yet fsynced. */
   @Override
+  public boolean preparePowerLoss() throws FaultNotInjected {
+    if (ownDisk.isPresent()) {
+      pause();
+    }
+    return false;
+  }
+
+  @Override
   public void losePower() throws FaultNotInjected {
     if (ownDisk.isPresent()) {
       noteDeath();

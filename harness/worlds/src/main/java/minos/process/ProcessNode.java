@@ -17,11 +17,13 @@ import minos.cluster.SystemCalls;
 import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
 import minos.host.syscall.SupervisedServer;
+import minos.log.MinosLog;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs a program of the user, and can restart it. */
 final class ProcessNode implements ServerNode {
+  private static final MinosLog LOG = MinosLog.of(ProcessNode.class);
   private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(2);
 
   /**
@@ -259,6 +261,12 @@ final class ProcessNode implements ServerNode {
   }
 
   @Override
+  public boolean preparePowerLoss() throws FaultNotInjected {
+    saboteur().pauseAndStall();
+    return true;
+  }
+
+  @Override
   public void losePower() throws FaultNotInjected {
     saboteur().losePower(false);
   }
@@ -297,7 +305,7 @@ final class ProcessNode implements ServerNode {
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
   synchronized void restartIfDied() {
-    if (!launcher.restarts(name) || !isDead() || crashes >= RESTARTS_MAX) {
+    if (!isDead() || isGoneForGood() || crashes >= RESTARTS_MAX) {
       return;
     }
     rememberCrash();
@@ -310,18 +318,29 @@ final class ProcessNode implements ServerNode {
 
   /** Records why the program ended by itself, before it is started again. */
   private synchronized void rememberCrash() {
-    if (hasFailed() && crashes++ == 0) {
+    if (isDead() && wasEndedBySupervisor()) {
+      LOG.warn(
+          "{} is restarted, since a call that waited for Minos failed with EINTR: it {}",
+          name,
+          lastWords());
+    } else if (hasFailed() && crashes++ == 0) {
       violations.add(lastWords() + "; it was restarted");
     }
   }
 
   /** Whether it has ended without an injected fault, and will not be restarted. */
   synchronized boolean isGoneForGood() {
-    return isDead() && !launcher.restarts(name);
+    return isDead() && !launcher.restarts(name) && !wasEndedBySupervisor();
+  }
+
+  private boolean wasEndedBySupervisor() {
+    return supervised.filter(SupervisedServer::hasCausedExit).isPresent();
   }
 
   private boolean hasFailed() {
-    return isDead() && expectedExit.filter(it -> it.matcher(lastWords()).find()).isEmpty();
+    return isDead()
+        && !wasEndedBySupervisor()
+        && expectedExit.filter(it -> it.matcher(lastWords()).find()).isEmpty();
   }
 
   private boolean isDead() {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
-import minos.host.syscall.Supervisor;
+import minos.host.syscall.ProcessSupervisor;
 
 /** The program of a node, from its start to its end. */
 public interface RunningProgram {
@@ -50,7 +50,7 @@ public interface RunningProgram {
     }
 
     /** Empty if nothing watches the calls of the node on its files. */
-    default Optional<Supervisor> supervisor(String node) {
+    default Optional<ProcessSupervisor> supervisor(String node) {
       return Optional.empty();
     }
 

@@ -2,11 +2,14 @@ package minos.fault.inject;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.CallPoint;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemCalls;
+import minos.fault.FaultExposure;
 import minos.fault.NodeChange;
 
 /** Kills or holds a node at a system call. */
@@ -30,10 +33,14 @@ final class CallPointInjector implements SingleNodeFaultInjector {
         new ArrayList<>(
             List.of(
                 "%s: %s at %s: %s".formatted(node.name(), state, hit.file(), hit.point().label())));
-    if (wanted.then() == CallPoint.Then.POWER_LOSS) {
-      node.diskUse().ifPresent(use -> evidence.add(use.describe(node.name())));
-    }
-    return new Injected(new NodeChange.AtCall(hit.point()), evidence);
+    Optional<DiskUse> use =
+        wanted.then() == CallPoint.Then.POWER_LOSS ? node.diskUse() : Optional.empty();
+    use.ifPresent(it -> evidence.add(it.describe(node.name())));
+    boolean hasSpared = use.flatMap(DiskUse::blindness).isPresent();
+    return new Injected(
+        new NodeChange.AtCall(hit.point()),
+        evidence,
+        hasSpared ? FaultExposure.harmless(evidence.getLast()) : FaultExposure.FULL);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.FaultExposure;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.NodeChange;
@@ -53,6 +54,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     List<String> evidence = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     List<String> spared = new ArrayList<>();
+    FaultExposure exposure = FaultExposure.FULL;
     for (Node node : cluster.nodes()) {
       NodeChange how = amounts.get(node.name());
       if (how != null) {
@@ -62,6 +64,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
           SingleNodeFaultInjector.Injected done = injector.inject(node, how);
           value.put(node.name(), done.how());
           evidence.addAll(done.evidence());
+          exposure = done.exposure().missed().isPresent() ? done.exposure() : exposure;
         } catch (FaultNotApplicableException e) {
           spared.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
@@ -73,6 +76,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         ? FaultOutcome.notApplicable(spared)
         : new FaultOutcome(
                 new FaultValue.Changes(value.isEmpty() ? amounts : value), evidence, errors)
+            .with(exposure)
             .withNotes(spared);
   }
 

@@ -1,6 +1,7 @@
 package minos.fault.inject;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +11,6 @@ import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
-import minos.fault.BuiltInFaultType;
 import minos.fault.FaultExposure;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
@@ -49,16 +49,40 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
 
   @Override
   public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    boolean losesPower = type.losesPower();
+    FaultOutcome prepared =
+        losesPower && value.nodes().size() > 1
+            ? preparePowerLoss(value.nodes())
+            : FaultOutcome.healed(List.of());
     List<String> changed = new ArrayList<>();
     FaultOutcome outcome =
         FaultOutcome.ofEach(
                 cluster,
                 value.nodes()::contains,
                 node -> change(node, type.action(), broken, changed))
+            .and(prepared)
             .with(new FaultValue.Nodes(changed));
-    boolean losesPower =
-        type == BuiltInFaultType.POWER_LOSS || type == BuiltInFaultType.POWER_LOSS_TORN;
+
     return losesPower && outcome.isWhole() ? withLostBytes(outcome, changed) : outcome;
+  }
+
+  /** Otherwise the last node could still sync what the first one has lost. */
+  private FaultOutcome preparePowerLoss(Set<String> names) {
+    Set<String> paused = new HashSet<>();
+    FaultOutcome.Change<Node> prepare =
+        node -> {
+          if (node.state() == State.RUNNING && node.preparePowerLoss()) {
+            paused.add(node.name());
+          }
+          return List.of();
+        };
+    FaultOutcome.Change<Node> resume =
+        node -> {
+          node.resume();
+          return List.of();
+        };
+    FaultOutcome prepared = FaultOutcome.ofEach(cluster, names::contains, prepare);
+    return prepared.and(FaultOutcome.ofEach(cluster, paused::contains, resume));
   }
 
   /**
@@ -78,17 +102,23 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
   /** Counts after all nodes have lost their power, so that they lose it at almost the same time. */
   private FaultOutcome withLostBytes(FaultOutcome outcome, List<String> names) {
     List<String> evidence = new ArrayList<>();
+    List<String> spared = new ArrayList<>();
     boolean hasHitData = false;
     for (Node node : cluster.nodes()) {
       try {
         Optional<DiskUse> use = names.contains(node.name()) ? node.diskUse() : Optional.empty();
         use.ifPresent(it -> evidence.add(it.describe(node.name())));
+        use.filter(it -> it.blindness().isPresent())
+            .ifPresent(it -> spared.add(it.describe(node.name())));
         hasHitData |= use.filter(DiskUse::isExposed).isPresent();
       } catch (FaultNotInjected e) {
         return outcome.and(FaultOutcome.failed(e));
       }
     }
     FaultOutcome counted = outcome.and(FaultOutcome.healed(evidence));
+    if (!spared.isEmpty()) {
+      return counted.with(FaultExposure.harmless(spared.getFirst()));
+    }
     return hasHitData || evidence.isEmpty()
         ? counted
         : counted.with(FaultExposure.harmless(evidence.getFirst()));

@@ -5,6 +5,7 @@ import java.util.Set;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.FaultExposure;
 import minos.fault.NodeChange;
 
 /** Injects one kind of fault into a node, and heals it. */
@@ -31,7 +32,11 @@ interface SingleNodeFaultInjector {
    * @param how exactly enough to repeat it
    * @param evidence what was seen
    */
-  record Injected(NodeChange how, List<String> evidence) {}
+  record Injected(NodeChange how, List<String> evidence, FaultExposure exposure) {
+    Injected(NodeChange how, List<String> evidence) {
+      this(how, evidence, FaultExposure.FULL);
+    }
+  }
 
   /** The lines of evidence, each beginning with the name of its node. */
   static List<String> named(Node node, Evidence evidence) {

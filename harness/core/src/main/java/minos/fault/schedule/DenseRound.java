@@ -26,6 +26,7 @@ import minos.generate.Seed;
  */
 final class DenseRound {
   private static final int MOVES_MIN = 2;
+  private static final long BEFORE_BLACKOUT_NANOS = 500_000_000;
 
   /** Percentages. */
   private static final int RARELY = 12;
@@ -100,6 +101,17 @@ final class DenseRound {
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
     steps.add(new DenseStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
+    return finish();
+  }
+
+  /**
+   * Cuts the power of all nodes right after some acknowledged changes, which no replica can then
+   * bring back.
+   */
+  List<DenseStep> blackout(FaultType type) {
+    steps.add(new DenseStep.Sleep(BEFORE_BLACKOUT_NANOS));
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    roundHeals.add(steps.inject(type, DenseTargets::all));
     return finish();
   }
 

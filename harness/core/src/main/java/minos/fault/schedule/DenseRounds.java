@@ -22,6 +22,7 @@ import minos.generate.Seed;
  * @param tries for each of their types, the number of rounds that have had it
  * @param faults how many all rounds so far have
  * @param longRounds how many of the rounds were long
+ * @param blackouts how many of them cut the power of all nodes
  * @param absence that of followers in the latest round in which they had to catch up
  */
 record DenseRounds(
@@ -31,6 +32,7 @@ record DenseRounds(
     Map<FaultType, Integer> tries,
     int faults,
     int longRounds,
+    int blackouts,
     Optional<Absence> absence) {
   /** Long rounds take about one part in this many of a run. */
   private static final int LONG_ONE_IN = 8;
@@ -39,6 +41,9 @@ record DenseRounds(
 
   /** A kind of fault that has tested nothing in this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
+
+  /** A run begins with blackouts until one has tested durability, but with no more than these. */
+  private static final int BLACKOUTS_MAX = 2;
 
   /** From then on, the faults without which the run cannot pass come before all others. */
   private static final long OVERDUE_NANOS = 30_000_000_000L;
@@ -71,6 +76,7 @@ record DenseRounds(
         roles,
         seed,
         Map.of(),
+        0,
         0,
         0,
         Optional.empty());
@@ -114,6 +120,11 @@ record DenseRounds(
     DenseFaults drawn = new DenseFaults(types, missing, seed.child("types"));
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
     RoundSteps steps = new RoundSteps(targets, faults, seed);
+    DenseRound round = new DenseRound(drawn, targets, steps, seed);
+    Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
+    if (powerLoss.isPresent() && !view.hasTestedDurability() && blackouts < BLACKOUTS_MAX) {
+      return new Drawn(round.blackout(powerLoss.get()), afterBlackout());
+    }
     // Actions are short, and only one that has had its turn can be part of other rounds.
     boolean lacksAction = missing.stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
     Optional<Drawn> aimed =
@@ -123,7 +134,7 @@ record DenseRounds(
     if (aimed.isPresent()) {
       return aimed.get();
     }
-    DenseRound round = new DenseRound(drawn, targets, steps, seed);
+
     boolean isLong =
         round.canSeparate()
             && (longRounds == 0
@@ -187,6 +198,11 @@ record DenseRounds(
     return seed.child(name).below(draws) == 0;
   }
 
+  private DenseRounds afterBlackout() {
+    return new DenseRounds(
+        selected, roles, seed, tries, faults + 1, longRounds, blackouts + 1, absence);
+  }
+
   private DenseRounds after(RoundSteps round, boolean wasLong, Optional<Absence> latest) {
     Map<FaultType, Integer> tried = new HashMap<>(tries);
     round.used().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
@@ -197,6 +213,7 @@ record DenseRounds(
         tried,
         faults + round.used().size(),
         longRounds + (wasLong ? 1 : 0),
+        blackouts,
         latest);
   }
 }

@@ -126,6 +126,13 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         : Fault.on(type, side);
   }
 
+  /** Hits all nodes, of all roles that faults may hit. */
+  Fault all(FaultType type) {
+    return roles.hit().size() > 1
+        ? Fault.on(type, roles.nodes(NodeRole::isHit))
+        : inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ALL));
+  }
+
   /** Takes these nodes away. */
   Fault away(FaultType type, List<String> side) {
     return type.isBetweenNodes()

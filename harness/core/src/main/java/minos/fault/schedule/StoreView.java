@@ -15,15 +15,18 @@ import minos.fault.NamedFaults;
  * @param active the faults that are not healed yet
  * @param untested the selected kinds of faults of which none has been effective and observed yet
  * @param takeoverNanos see {@link minos.cluster.capability.LeaderSource#takeover()}
+ * @param hasTestedDurability whether all nodes have lost power at once, right after an acknowledged
+ *     change
  */
 public record StoreView(
     Optional<String> leader,
     Map<StoreEvent.Kind, Seen> events,
     List<FaultRecord> active,
     List<NamedFaults> untested,
-    long takeoverNanos) {
+    long takeoverNanos,
+    boolean hasTestedDurability) {
   static final StoreView NOTHING =
-      new StoreView(Optional.empty(), Map.of(), List.of(), List.of(), 0);
+      new StoreView(Optional.empty(), Map.of(), List.of(), List.of(), 0, false);
 
   /**
    * Times are by the clock of the schedule.

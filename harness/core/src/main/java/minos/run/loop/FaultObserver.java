@@ -34,6 +34,9 @@ final class FaultObserver {
 
   private static final long PERIOD_NANOS = 100_000_000;
 
+  /** Many stores that sync late do so once a second. */
+  private static final long RECENT_NANOS = 1_000_000_000;
+
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Cluster cluster;
@@ -45,6 +48,9 @@ final class FaultObserver {
 
   /** How many operations began in each period. */
   private final NavigableMap<Long, Integer> begun = new TreeMap<>();
+
+  /** The slots in which a change was acknowledged. */
+  private final BitSet acknowledged = new BitSet();
 
   private long firstChangeEnded = Long.MAX_VALUE;
   private long lastChangeBegan = NEVER;
@@ -93,6 +99,7 @@ final class FaultObserver {
     }
     if (effect.changes()) {
       changed.addAll(OperationEffect.objects(invocation, false));
+      acknowledged.set(slot(nanos));
       firstChangeEnded = Math.min(firstChangeEnded, nanos);
       lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
       Integer fault = silent.get(node);
@@ -124,6 +131,15 @@ final class FaultObserver {
 
   private static int slot(long nanos) {
     return (int) Math.min(Integer.MAX_VALUE - 1, nanos / SLOT_NANOS);
+  }
+
+  /** Whether a fault has cut the power of all nodes right after an acknowledged change. */
+  boolean isBlackoutAfterChange(FaultRecord fault) {
+    Long applied = fault.appliedNanos();
+    return applied != null
+        && fault.isBlackout(cluster.roles())
+        && acknowledged.previousSetBit(slot(applied))
+            >= slot(Math.max(0, fault.askedNanos() - RECENT_NANOS));
   }
 
   /** Stops expecting silence, since the nemesis may now restart nodes. */
@@ -214,6 +230,9 @@ final class FaultObserver {
     }
     if (firstChangeEnded > applied) {
       return Optional.of("no change had been acknowledged before it");
+    }
+    if (fault.isBlackout(cluster.roles()) && !isBlackoutAfterChange(fault)) {
+      return Optional.of("no change had been acknowledged in the second before it");
     }
     if (fault.service().operations() == 0) {
       return Optional.of("no client had an open operation during it");

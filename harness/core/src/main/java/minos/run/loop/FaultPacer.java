@@ -118,7 +118,9 @@ final class FaultPacer {
         observer.events().latest(delayNanos),
         active,
         List.copyOf(untested),
-        takeoverNanos);
+        takeoverNanos,
+        nemesis.records().stream()
+            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && hasTested(fault)));
   }
 
   private boolean hasTested(FaultRecord fault) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import minos.cluster.SystemCalls;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
 import minos.run.Coverage;
@@ -27,6 +28,8 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   /** From this size on, a leader can have company in its minority. */
   private static final int LARGE_CLUSTER = 5;
 
+  private static final String DURABILITY = "durability";
+
   /** What will keep the run from passing, as far as that is known before it begins. */
   public List<NotTested> requiredButImpossible() {
     return Stream.concat(faults().impossible(), ofDescription())
@@ -39,6 +42,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         Stream.of(
                 objects(result),
                 operations(result),
+                durability(result),
                 faults().after(result.faults()),
                 ofDescription(),
                 limits(result),
@@ -108,6 +112,40 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return described().isEmpty()
         ? Stream.empty()
         : new UntestedDepth(plan.deep(), result, support.nodes(), isOwnWorkload).entries();
+  }
+
+  /** Without any power loss, {@link UntestedFaults} says why. */
+  private Stream<NotTested> durability(RunResult result) {
+    List<FaultRecord> losses =
+        result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
+    List<FaultRecord> blackouts =
+        losses.stream().filter(fault -> fault.isBlackout(run.test().roles())).toList();
+    if (losses.isEmpty() || !UntestedFaults.counted(blackouts).isEmpty()) {
+      return Stream.empty();
+    }
+    if (blackouts.isEmpty()) {
+      return Stream.of(
+          new NotTested(
+              Kind.FAULTS,
+              Importance.HIGH,
+              DURABILITY,
+              "no power loss hit all nodes at once, and replicas hide what one loses",
+              "use --faults power-loss-all"));
+    }
+    Optional<SystemCalls.Spared> spared =
+        result.operations().coverage().depth().calls().spared().stream()
+            .filter(SystemCalls.Spared::mayHideMissingSync)
+            .sorted()
+            .findFirst();
+    return Stream.of(
+        new NotTested(
+            Kind.FAULTS,
+            spared.isPresent() ? Importance.REQUIRED : Importance.HIGH,
+            DURABILITY,
+            UntestedFaults.flaw(blackouts.getFirst()),
+            spared
+                .map(SystemCalls.Spared::remedy)
+                .orElse("see the power loss of all nodes in faults.json")));
   }
 
   private Stream<NotTested> failover(RunResult result) {

@@ -43,20 +43,12 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
     return depth().calls().spared().stream()
         .sorted()
         .map(data ->
-            switch (data) {
-              case SYNCHRONOUS_FILE -> "plain writes to a file that also has O_SYNC or O_DSYNC";
-              case MOVE_BETWEEN_FOLDERS -> "an unsynced rename of a folder, or between folders";
-              case UNNAMED_FILE -> "writes to a file that was opened with O_TMPFILE";
-              case LARGE_FILE -> "overwritten pages beyond the first 128 MB of the files";
-              case FAILED_SYNC -> "the data of a failed fsync";
-            })
-        .map(what ->
             new NotTested(
                 Kind.FAULTS,
                 Importance.HIGH,
-                "the loss of " + what,
+                "the loss of " + data.what(),
                 "Minos takes that for durable",
-                "review that code"));
+                data.remedy()));
   }
 
   private Stream<NotTested> ballast() {

@@ -129,7 +129,7 @@ record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedS
             : "raise --time");
   }
 
-  private static String flaw(FaultRecord fault) {
+  static String flaw(FaultRecord fault) {
     return fault.proven()
         ? fault.exposure().missed().or(fault.exposure()::unobserved).orElseThrow()
         : String.join("; ", fault.hitNobody() ? fault.injection().evidence() : fault.errors());

@@ -70,7 +70,8 @@ class DenseScheduleTest {
                       Map.copyOf(events),
                       List.of(),
                       List.copyOf(untested),
-                      6 * electionNanos))
+                      6 * electionNanos,
+                      steps.stream().anyMatch(FaultSchedule.Next.Begin.class::isInstance)))
               .next(now);
       steps.add(next);
       switch (next) {

@@ -96,7 +96,8 @@ class ScenarioTest {
               Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos, nanos)),
               List.of(),
               List.of(),
-              SECOND);
+              SECOND,
+              false);
       FaultSchedule.Next next = schedule.seeing(view).next(nanos);
       if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
         nanos = until;

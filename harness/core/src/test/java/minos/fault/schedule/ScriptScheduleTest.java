@@ -42,7 +42,8 @@ class ScriptScheduleTest {
                 Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos, electedNanos)),
                 List.of(),
                 List.of(),
-                SECOND))
+                SECOND,
+                false))
         .next(nanos);
   }
 

@@ -15,6 +15,7 @@ import minos.cluster.World;
 import minos.host.clock.VdsoClock;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
+import minos.host.cluster.Servers;
 import minos.host.syscall.SupervisorProbe;
 import minos.local.LocalProgram;
 import minos.process.OrphanProcessKiller;
@@ -22,6 +23,7 @@ import minos.process.ProgramSystemUnderTest;
 import minos.process.relay.RelayedServers;
 import minos.process.relay.ServerPlan;
 import minos.process.relay.ServerSupervisors;
+import minos.process.relay.Supervision;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.ServerDescription;
@@ -35,6 +37,15 @@ import minos.time.Time;
  * Runs the servers of a described store as processes on this machine, with a relay between them.
  */
 public final class ProcessWorld implements StoreWorld {
+  private final Supervision supervision;
+
+  public ProcessWorld() {
+    this(Supervision.FULL);
+  }
+
+  private ProcessWorld(Supervision supervision) {
+    this.supervision = supervision;
+  }
 
   @Override
   public World world() {
@@ -88,6 +99,7 @@ public final class ProcessWorld implements StoreWorld {
     RelayedServers servers =
         RelayedServers.create(
             setup,
+            supervision,
             time,
             node -> {
               RoleDescription role = store.roleOf(node);
@@ -109,6 +121,11 @@ public final class ProcessWorld implements StoreWorld {
         servers,
         new ClusterPlaceholders(store, servers.locations(), servers.locations()),
         upgraded::put);
+  }
+
+  @Override
+  public Optional<StoreWorld> fallback(Servers failed, ClusterFailed failure) {
+    return ((RelayedServers) failed).fallback(failure).map(ProcessWorld::new);
   }
 
   /** A file that exists is left alone, since some servers keep their state in it. */

@@ -89,6 +89,11 @@ public interface StoreWorld {
   /** Prepares the servers, or throws after removing all that it has made. */
   Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
 
+  /** The world in which to try a failed start again, if this one may have caused the failure. */
+  default Optional<StoreWorld> fallback(Servers failed, ClusterFailed failure) {
+    return Optional.empty();
+  }
+
   /** Whether a store with the request {@code leads} is ready only when it succeeds. */
   default boolean waitsForLeader() {
     return true;

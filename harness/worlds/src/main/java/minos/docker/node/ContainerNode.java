@@ -21,6 +21,7 @@ import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.syscall.CallKinds;
 import minos.host.syscall.CallStriker;
+import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 
 /** A node in a container, with the faults that need the engine: limits, and files in volumes. */
@@ -83,7 +84,7 @@ public final class ContainerNode extends HostNode {
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
       supervisor =
           Optional.of(
-              new Supervisor(
+              new ContainerSupervisor(
                   Path.of(spec.dataPath()),
                   file -> logs.stream().anyMatch(log -> log.matches(file)),
                   kinds));

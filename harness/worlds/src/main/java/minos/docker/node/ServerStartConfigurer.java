@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.host.clock.ServerClocks;
+import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 import minos.local.LocalProgram;
 
@@ -26,7 +27,7 @@ final class ServerStartConfigurer {
           tool("sh").and(ServerClocks.FOLDER + "/" + ServerClocks.LAUNCHER).and(command).words();
     }
     if (!command.isEmpty() && node.settings().watchedCalls()) {
-      command = tool("perl").and(Supervisor.perlArguments(SOCKET, command)).words();
+      command = tool("perl").and(ContainerSupervisor.perlArguments(SOCKET, command)).words();
       environment.put(Supervisor.QUIET_PERL, "0");
     }
     create.withEnv(

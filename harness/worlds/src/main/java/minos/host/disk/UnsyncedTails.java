@@ -22,6 +22,7 @@ import minos.time.WallClock;
  * acknowledges must survive this.
  */
 record UnsyncedTails(Map<Path, byte[]> files) {
+  private static final int PAGE = 4096;
   private static final long FILE_BYTES_MAX = 128L << 20;
 
   /** The kernel writes older changes to the disk by itself. */
@@ -75,8 +76,14 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     if (lost < 2 || !Arrays.equals(before, 0, kept, after, 0, kept)) {
       return 0; // it has lost nothing, or not only its end
     }
-    int part =
-        1 + Math.floorMod(Arrays.hashCode(Arrays.copyOfRange(before, kept, kept + lost)), lost - 1);
+    // Linux writes whole pages.
+    int boundaries = (kept + lost - 1) / PAGE - kept / PAGE;
+    if (boundaries == 0) {
+      return 0;
+    }
+    int drawn =
+        Math.floorMod(Arrays.hashCode(Arrays.copyOfRange(before, kept, kept + lost)), boundaries);
+    int part = (kept / PAGE + 1 + drawn) * PAGE - kept;
     try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
       torn.seek(kept);
       torn.write(before, kept, part);

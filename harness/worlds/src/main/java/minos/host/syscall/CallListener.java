@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import minos.text.BundledText;
@@ -56,6 +57,8 @@ final class CallListener implements AutoCloseable {
   private int descriptor;
 
   private volatile boolean closed;
+  private OptionalLong latestId = OptionalLong.empty();
+  private volatile boolean hasLostCall;
 
   /** A thread that waits in a system call. */
   final class Call {
@@ -73,6 +76,21 @@ final class CallListener implements AutoCloseable {
 
     long argument(int position) {
       return arguments[position];
+    }
+
+    /** The descriptor that it is about, if its target is one. */
+    int descriptor() {
+      return (int) arguments[which.first];
+    }
+
+    /** The numbers of 64 bits that an argument points to. */
+    long[] numbers(int position, int count) throws IOException {
+      long[] numbers = new long[count];
+      ByteBuffer.wrap(Arrays.copyOf(memory(position, 8 * count), 8 * count))
+          .order(ByteOrder.nativeOrder())
+          .asLongBuffer()
+          .get(numbers);
+      return numbers;
     }
 
     /** A file in the thread's folder below {@code /proc}. */
@@ -111,8 +129,9 @@ final class CallListener implements AutoCloseable {
      * Ends an open with a copy of a descriptor of Minos, and closes that one.
      *
      * @param number of the copy; it gets the lowest free one if the caller's limit is below that
+     * @return whether it has that number
      */
-    void endWithCopyOf(int own, int number, int flags) {
+    boolean endWithCopyOf(int own, int number, int flags) {
       int copy = copy(id, WITH_NUMBER, own, number, flags);
       if (copy < 0) {
         copy = copy(id, 0, own, 0, flags);
@@ -120,6 +139,7 @@ final class CallListener implements AutoCloseable {
       int error = copy < 0 ? Native.getLastError() : 0;
       int ignored = Libc.close(own);
       answer(id, copy, -error, 0);
+      return copy == number;
     }
   }
 
@@ -171,9 +191,14 @@ final class CallListener implements AutoCloseable {
       Memory notification = new Memory(80);
       while (descriptor >= 0 && isReadable()) {
         notification.clear();
-        // That fails if a signal has interrupted the caller, which then calls again.
+        // That fails if a signal has interrupted the caller.
         if (Libc.ioctl(descriptor, RECEIVE, notification) == 0) {
-          handler.accept(new Call(notification));
+          Call call = new Call(notification);
+          if (latestId.isPresent() && call.id != latestId.getAsLong() + 1) {
+            hasLostCall = true;
+          }
+          latestId = OptionalLong.of(call.id);
+          handler.accept(call);
         }
       }
     } finally {
@@ -234,6 +259,14 @@ final class CallListener implements AutoCloseable {
       result = descriptor < 0 ? -1 : Libc.ioctl(descriptor, request, response);
     } while (descriptor >= 0 && result < 0 && Native.getLastError() == EINTR);
     return result;
+  }
+
+  /**
+   * Whether a signal has interrupted a call before it was received, which leaves a gap in the ids.
+   * Without {@code SA_RESTART} in the signal's handler, that call has failed with EINTR.
+   */
+  boolean hasLostCall() {
+    return hasLostCall;
   }
 
   /** Waits briefly for the last processes of a killed program, which may still be writing. */

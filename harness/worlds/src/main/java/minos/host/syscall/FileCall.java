@@ -1,20 +1,17 @@
 package minos.host.syscall;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import minos.cluster.SystemCalls.Spared;
+import java.util.stream.IntStream;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
@@ -29,26 +26,23 @@ import minos.host.syscall.SystemCall.Effect;
 record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   static final int WRITE_MODES = 3;
   static final int CREATE = 0x40;
+  static final int EXCLUSIVE = 0x80;
   static final int TRUNCATE = 0x200;
 
   /** O_DSYNC, which is a part of O_SYNC. */
   static final int SYNCHRONOUS = 0x1000;
 
   /** A part of O_TMPFILE. */
-  private static final int UNNAMED = 0x400000;
+  static final int UNNAMED = 0x400000;
 
   private static final int WRITE_ONLY = 1;
   private static final int AT_FDCWD = -100;
   private static final int PATH_MAX = 4096;
-  private static final int RWF_DSYNC_OR_SYNC = 6;
+  private static final int IOV_MAX = 1024;
   private static final int MS_SYNC = 4;
   private static final Path ROOT = Path.of("/");
   private static final Pattern OWN_PROCESS =
       Pattern.compile("^/(proc/(thread-)?self/|dev/(?=fd/))");
-
-  /** As in {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
-  private static final Pattern SHARED_MAPPING =
-      Pattern.compile("(?m)^(\\w+)-(\\w+) ...s [^/\\n]*(/.*)");
 
   /**
    * Empty if the call touches nothing in the folder.
@@ -59,49 +53,37 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
       throws IOException {
     SystemCall which = call.which;
     Path root = isInContainer ? call.proc("root") : ROOT;
-    if (which == SystemCall.MSYNC && (call.argument(2) & MS_SYNC) == 0) {
-      return Optional.empty(); // it only begins to write
+    if (which == SystemCall.MSYNC) {
+      // Without MS_SYNC it only begins to write.
+      return (call.argument(2) & MS_SYNC) == 0
+          ? Optional.empty()
+          : MappedRange.of(call, folder).stream()
+              .findFirst()
+              .map(range -> new FileCall(which.effect, range.file(), range.file(), 0, root));
     }
     if (which.target == SystemCall.Target.NONE) {
-      Optional<Path> mapped =
-          which == SystemCall.MSYNC && !isInContainer ? mapped(call) : Optional.empty();
-      return mapped.isEmpty()
-          ? Optional.of(new FileCall(which.effect, ROOT, ROOT, 0, root))
-          : mapped
-              .filter(file -> file.startsWith(folder))
-              .map(file -> new FileCall(Effect.FSYNC, file, file, 0, root));
+      return Optional.of(new FileCall(which.effect, ROOT, ROOT, 0, root));
     }
     try {
       boolean isOpen = which.target == SystemCall.Target.DESCRIPTOR;
-      Path open = call.proc("fd/" + (int) call.argument(0));
+      Path open = call.proc("fd/" + call.descriptor());
       Path file = isOpen ? Files.readSymbolicLink(open) : path(call, 0, isInContainer);
       boolean hasTwo = which.effect == Effect.RENAME || which.effect == Effect.LINK;
       Path other = hasTwo ? path(call, 1, isInContainer) : isOpen ? open : file;
       if (!file.startsWith(folder) && !other.startsWith(folder)) {
         return Optional.empty();
       }
+      boolean syncs =
+          which.effect == Effect.WRITE && !isInContainer && OpenDescriptor.of(call).isSynchronous();
       return Optional.of(
-          which == SystemCall.PWRITEV2 && (call.argument(5) & RWF_DSYNC_OR_SYNC) != 0
-              ? new FileCall(Effect.OPEN, file, other, SYNCHRONOUS, root)
-              : new FileCall(which.effect, file, other, amount(call), root));
-    } catch (NoSuchFileException e) {
-      return Optional.empty(); // the call will fail, too
+          new FileCall(
+              syncs ? Effect.SYNCHRONOUS_WRITE : which.effect, file, other, amount(call), root));
+    } catch (FileSystemException e) {
+      if (e instanceof AccessDeniedException && !Files.isReadable(call.proc("root"))) {
+        throw e;
+      }
+      return Optional.empty(); // a bad path or descriptor: the call will fail, too
     }
-  }
-
-  /** The file that an msync is for; empty if that is not certain, so that it counts for all. */
-  private static Optional<Path> mapped(CallListener.Call call) throws IOException {
-    long from = call.argument(0);
-    String maps = new String(Files.readAllBytes(call.proc("maps")), StandardCharsets.UTF_8);
-    return SHARED_MAPPING
-        .matcher(maps)
-        .results()
-        .filter(it ->
-            Long.parseLong(it.group(1), 16) <= from
-                && from + call.argument(1) <= Long.parseLong(it.group(2), 16))
-        .map(it -> Path.of(it.group(3)))
-        .findFirst()
-        .filter(Files::isRegularFile);
   }
 
   /** A name in the arguments, in which {@code /proc/self} still means the caller. */
@@ -120,7 +102,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
     boolean hasFolder = call.which.target == SystemCall.Target.PATH_AT;
-    int position = hasFolder ? 2 * ordinal + 1 : ordinal;
+    int position = call.which.first + (hasFolder ? 2 * ordinal + 1 : ordinal);
     Path from = base(call, position);
     Path name = Path.of(name(call, position, StandardCharsets.UTF_8));
     if (isInContainer) {
@@ -155,41 +137,58 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     return switch (call.which) {
       case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
       case OPENAT, WRITE, PWRITE -> call.argument(2);
-      case OPENAT2 -> number(call.memory(2, 8), 0);
+      case OPENAT2 -> call.numbers(2, 1)[0];
       case CREAT -> WRITE_ONLY | CREATE | TRUNCATE;
-      // Only its first buffer, which is enough for the evidence that the server writes.
-      case WRITEV, PWRITEV, PWRITEV2 -> call.argument(2) == 0 ? 0 : number(call.memory(1, 16), 8);
+      case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
+      // Programs ask for more than there is, to copy a whole file.
+      case SENDFILE -> Math.clamp(call.argument(3), 0, sourceBytes(call, 1));
+      case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceBytes(call, 0));
+      case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
       default -> 0;
     };
   }
 
-  private static long number(byte[] bytes, int at) {
-    return ByteBuffer.wrap(Arrays.copyOf(bytes, at + 8)).order(ByteOrder.nativeOrder()).getLong(at);
+  private static long bufferBytes(CallListener.Call call) throws IOException {
+    int buffers = Math.clamp(call.argument(2), 0, IOV_MAX);
+    long[] addressesAndLengths = call.numbers(1, 2 * buffers);
+    return IntStream.range(0, buffers).mapToLong(at -> addressesAndLengths[2 * at + 1]).sum();
+  }
+
+  private static long sourceBytes(CallListener.Call call, int position) throws IOException {
+    return Files.size(call.proc("fd/" + (int) call.argument(position)));
+  }
+
+  /** Whether a call opens with O_DSYNC, as far as that is known without the caller's memory. */
+  static boolean mayOpenSynchronously(CallListener.Call call) {
+    return switch (call.which) {
+      case OPEN -> (call.argument(1) & SYNCHRONOUS) != 0;
+      case OPENAT -> (call.argument(2) & SYNCHRONOUS) != 0;
+      case OPENAT2 -> true;
+      default -> false;
+    };
   }
 
   /** As in kinds of calls; empty if it is no crash point. */
   String name() {
     return switch (effect) {
       case OPEN -> creates() ? "create" : has(TRUNCATE) ? "truncate" : "";
-      case SYNC_ALL, ASYNCHRONOUS, CONNECT -> "";
+      case SYNC_ALL, ASYNCHRONOUS, CONNECT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";
+      case SYNCHRONOUS_WRITE -> "write";
+      case SYNC_RANGE -> "fsync";
       case WRITE, ALLOCATE, FSYNC, TRUNCATE, RENAME, LINK, UNLINK ->
           effect.name().toLowerCase(Locale.ROOT);
     };
   }
 
-  Optional<Spared> spared() {
-    if (effect == Effect.RENAME
-        && (!Objects.equals(file.getParent(), other.getParent()) || Files.isDirectory(file))) {
-      return Optional.of(Spared.MOVE_BETWEEN_FOLDERS);
-    }
-    if (has(UNNAMED)) {
-      return Optional.of(Spared.UNNAMED_FILE);
-    }
-    return has(SYNCHRONOUS) ? Optional.of(Spared.SYNCHRONOUS_FILE) : Optional.empty();
+  boolean isWrite() {
+    return effect == Effect.WRITE || effect == Effect.SYNCHRONOUS_WRITE;
   }
 
   boolean isSync() {
-    return effect == Effect.FSYNC || effect == Effect.SYNC_ALL;
+    return effect == Effect.FSYNC
+        || effect == Effect.SYNC_RANGE
+        || effect == Effect.SYNC_ALL
+        || effect == Effect.SYNCHRONOUS_WRITE;
   }
 
   boolean has(int flag) {

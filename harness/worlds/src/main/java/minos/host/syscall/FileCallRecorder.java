@@ -8,11 +8,18 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import minos.host.syscall.SystemCall.Effect;
 
 /** Records which files a command and its descendants read, write, sync and rename. */
 public final class FileCallRecorder implements AutoCloseable {
   private static final Set<Effect> WATCHED = Set.of(Effect.OPEN, Effect.FSYNC, Effect.RENAME);
+
+  /**
+   * Programs that gain privileges, which the kernel forbids under the filter of another user than
+   * root.
+   */
+  private static final Pattern SET_UID = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
   private final Path socket;
   private final CallListener listener;
@@ -30,8 +37,7 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** Whether a shell command works the same under a recorder, on this machine. */
   public static boolean canWatch(String command) {
-    return SupervisorProbe.here().filesObstacle().isEmpty()
-        && !Supervisor.SET_UID.matcher(command).find();
+    return SupervisorProbe.here().filesObstacle().isEmpty() && !SET_UID.matcher(command).find();
   }
 
   public FileCallRecorder(Path socket) throws IOException {
@@ -41,7 +47,7 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** The words that run a command under this recorder. */
   public List<String> around(List<String> command) {
-    byte[] filter = SystemCall.filter(call -> WATCHED.contains(call.effect), false, true);
+    byte[] filter = new CallFilter(call -> WATCHED.contains(call.effect), false, true).program();
     List<String> words = new ArrayList<>(List.of("env", Supervisor.QUIET_PERL + "=0", "perl"));
     words.addAll(CallListener.launching(socket, filter, command.getFirst(), command));
     return words;

@@ -45,13 +45,16 @@ final class HighDescriptors {
   /**
    * Ends a call that opens a file for writing.
    *
-   * @return false if it is left to the kernel, which then also gives the right error
+   * @return false if the caller gets a low descriptor after all
    */
   static boolean open(CallListener.Call call, FileCall opening) throws IOException {
     OptionalInt number = freeNumber(call);
     // The open of a pipe would block.
     if (number.isEmpty()
-        || !(opening.creates() || Files.isRegularFile(opening.file(), LinkOption.NOFOLLOW_LINKS))) {
+        || !(opening.creates()
+            || opening.has(FileCall.UNNAMED)
+            || Files.isRegularFile(opening.file(), LinkOption.NOFOLLOW_LINKS))) {
+      call.proceed();
       return false;
     }
     int flags = (int) opening.amount();
@@ -59,10 +62,10 @@ final class HighDescriptors {
     int mode = (int) call.argument(position) & ~umask(status(call.proc("")));
     int own = Libc.open(FileCall.exactName(call), flags | CLOSE_ON_EXEC, mode);
     if (own < 0) {
-      return false;
+      call.proceed(); // so that the kernel gives the error
+      return true;
     }
-    call.endWithCopyOf(own, number.getAsInt(), flags & CLOSE_ON_EXEC);
-    return true;
+    return call.endWithCopyOf(own, number.getAsInt(), flags & CLOSE_ON_EXEC);
   }
 
   /**

@@ -48,10 +48,14 @@ final class RepeatedCalls {
   /**
    * @param counter gets the bytes that each repeat writes
    */
-  void remember(CallListener.Call call, Path file, LongConsumer counter) {
-    if (call.which == SystemCall.WRITE || call.which == SystemCall.PWRITE) {
+  void remember(CallListener.Call call, FileCall onFile, LongConsumer counter) {
+    Path file = onFile.file();
+    if (onFile.effect() == Effect.WRITE
+        && (call.which == SystemCall.WRITE || call.which == SystemCall.PWRITE)) {
       counters.put(key(call), counter);
-    } else if (call.which.effect == Effect.FSYNC && HighDescriptors.isFromMinos(call)) {
+    } else if (call.which.effect == Effect.FSYNC
+        && HighDescriptors.isFromMinos(call)
+        && !file.toString().endsWith(" (deleted)")) {
       // Another descriptor may become a folder's unseen, whose sync must not be missed.
       counters.put(
           key(call),

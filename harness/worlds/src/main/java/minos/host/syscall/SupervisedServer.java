@@ -1,39 +1,43 @@
 package minos.host.syscall;
 
 import java.io.IOException;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
 import minos.cluster.SystemCalls;
+import minos.host.unsynced.UnsyncedData;
 import minos.local.UniqueNumber;
 import minos.time.Polling;
 import minos.time.WallClock;
 
-/** The faults that a {@link Supervisor} gives a plain process: of its disk, and at its calls. */
+/**
+ * The faults that a {@link ProcessSupervisor} gives a plain process: of its disk, and at its calls.
+ */
 public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes whose sync it has not awaited. */
   private static final Duration STALL = Duration.ofMillis(60);
 
   private static final Duration RECENT = Duration.ofSeconds(2);
+  private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
   private static final String SLOW = "slow ";
 
   private final Node node;
-  private final Supervisor supervisor;
+  private final ProcessSupervisor supervisor;
   private final CallStriker calls;
 
   /** Not from the seed: what is unsynced differs from run to run anyway. */
   private final SplittableRandom chance = new SplittableRandom(UniqueNumber.next());
 
-  private volatile Optional<UnsyncedData.Loss> loss = Optional.empty();
+  private volatile Optional<WatchedData.PowerLoss> loss = Optional.empty();
   private volatile long writtenBeforeLoss;
 
-  public SupervisedServer(Node node, Supervisor supervisor) {
+  public SupervisedServer(Node node, ProcessSupervisor supervisor) {
     this.node = node;
     this.supervisor = supervisor;
     this.calls =
@@ -50,23 +54,35 @@ public final class SupervisedServer implements Saboteur {
     return calls;
   }
 
+  /** See {@link Node#preparePowerLoss}. */
+  public void pauseAndStall() throws FaultNotInjected {
+    calls.release(); // a held thread cannot be paused
+    node.pause();
+    try {
+      supervisor.stall(WallClock.now().minus(RECENT));
+    } catch (IOException e) {
+      throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
+    }
+  }
+
   /**
-   * @param tears whether a random part of what was not synced survives
+   * Lets the server run for a moment in which no sync ends, kills it, and takes away what it has
+   * not synced.
+   *
+   * @param tears whether a random part of that survives
    */
   public void losePower(boolean tears) throws FaultNotInjected {
     try {
       if (node.state() == Node.State.RUNNING) {
-        calls.release(); // a held thread cannot be paused
-        node.pause();
-        supervisor.stall(FileTime.from(WallClock.now().minus(RECENT)));
-        node.resume();
+        if (!supervisor.isStalled()) {
+          pauseAndStall();
+          node.resume();
+        }
         Polling.pause(STALL);
       }
       node.kill();
-    } catch (IOException e) {
-      throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
     } finally {
-      supervisor.use(Supervisor.DiskRule.HEALTHY);
+      supervisor.use(ProcessSupervisor.DiskRule.HEALTHY);
     }
     loseUnsynced(tears);
   }
@@ -82,15 +98,27 @@ public final class SupervisedServer implements Saboteur {
 
   /** See {@link Node#diskUse()}. */
   public DiskUse diskUse() throws FaultNotInjected {
-    Optional<UnsyncedData.Loss> latest = node.state().isGone() ? loss : Optional.empty();
+    if (!node.state().isGone() || loss.isEmpty()) {
+      return new DiskUse("{data}", written(), OptionalLong.empty(), 0);
+    }
+    UnsyncedData.Loss taken = loss.get().taken();
     return new DiskUse(
         "{data}",
-        Math.max(written(), latest.map(UnsyncedData.Loss::bytes).orElse(0L)),
-        latest.stream().mapToLong(UnsyncedData.Loss::bytes).findFirst(),
+        Math.max(written(), taken.bytes()),
+        OptionalLong.of(taken.bytes()),
         0,
-        latest.map(UnsyncedData.Loss::files).orElse(List.of()),
-        latest.map(UnsyncedData.Loss::names).orElse(List.of()),
-        supervisor.blindness());
+        taken.files(),
+        taken.names(),
+        loss.get().spared().map(SystemCalls.Spared::what),
+        taken.isOnlyPosix());
+  }
+
+  /**
+   * Whether the server has exited over an EINTR that it would not have got without its supervisor.
+   */
+  public boolean hasCausedExit() {
+    return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
+        && EINTR.matcher(node.lastWords()).find();
   }
 
   private long written() throws FaultNotInjected {
@@ -105,16 +133,17 @@ public final class SupervisedServer implements Saboteur {
   public Report obey(String order) throws FaultNotInjected {
     switch (order) {
       case "report" -> {}
-      case "none" -> supervisor.use(Supervisor.DiskRule.HEALTHY);
-      case "full" -> supervisor.use(new Supervisor.DiskRule(0, true, false));
-      case "fail" -> supervisor.use(new Supervisor.DiskRule(0, false, true));
+      case "none" -> supervisor.use(ProcessSupervisor.DiskRule.HEALTHY);
+      case "full" -> supervisor.use(new ProcessSupervisor.DiskRule(0, true, false));
+      case "fail" -> supervisor.use(new ProcessSupervisor.DiskRule(0, false, true));
       default -> {
         if (!order.startsWith(SLOW)) {
           throw new FaultNotInjected(
               node.name() + " does not support '" + order + "', only disk faults");
         }
         supervisor.use(
-            new Supervisor.DiskRule(Long.parseLong(order.substring(SLOW.length())), false, false));
+            new ProcessSupervisor.DiskRule(
+                Long.parseLong(order.substring(SLOW.length())), false, false));
       }
     }
     return supervisor.report();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import minos.cluster.PowerLossRule;
 import minos.local.CommandResult;
 import minos.local.Folders;
 import minos.local.LocalProgram;
@@ -21,8 +22,8 @@ import minos.local.LocalProgram;
 public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> connectObstacle) {
   /** Nothing can listen on port 0, so its connection succeeds only if it is redirected. */
   private static final String PROGRAM =
-      "open(F, '>', 'file'); socket(S, 2, 1, 0); connect(S, pack('S n C4 x8', 2, 0, 127, 0, 0, 1))"
-          + " or exit 3";
+      "alarm 10; mkdir 'folder'; open(F, '>', 'folder/file'); socket(S, 2, 1, 0); connect(S,"
+          + " pack('S n C4 x8', 2, 0, 127, 0, 0, 1)) or exit 3";
 
   private static final class Lazy {
     static final SupervisorProbe HERE = probe();
@@ -57,12 +58,14 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
     Path data = Files.createDirectory(folder.resolve("data"));
     try (ServerSocket relay =
             new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
-        Supervisor supervisor =
-            new Supervisor(
+        ProcessSupervisor supervisor =
+            new ProcessSupervisor(
                 data,
                 folder.resolve("own"),
-                new Supervisor.Watch(
-                    WatchedCalls.NO_WRITES,
+                new ProcessSupervisor.Watch(
+                    WatchedCalls.DATA_WRITES,
+                    PowerLossRule.LINUX,
+                    false,
                     Optional.of(any -> OptionalInt.of(relay.getLocalPort())),
                     any -> false,
                     kinds))) {
@@ -70,7 +73,8 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
           supervisor
               .around(LocalProgram.of("perl", "-e", PROGRAM).in(data))
               .run(Duration.ofSeconds(20));
-      if (kinds.count().seen() == 0) {
+      // Linux 5.0 to 5.4 deliver a call, but cannot let it go on.
+      if (kinds.count().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
         return neither(
             "this kernel or container does not let Minos watch system calls ("
                 + result.output().strip()

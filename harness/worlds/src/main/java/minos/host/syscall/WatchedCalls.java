@@ -6,16 +6,8 @@ package minos.host.syscall;
  */
 public enum WatchedCalls {
   NONE,
-  /** Enough for a power loss and a slow disk. */
-  NO_WRITES,
-  /** Also writes to {@link HighDescriptors}, as crash points. */
+  /** Of the writes that could also be to sockets, only those to {@link HighDescriptors}. */
   DATA_WRITES,
   /** On a full disk, no write may pass unseen. */
-  ALL_WRITES;
-
-  boolean has(SystemCall call) {
-    // pwritev2 may also sync.
-    boolean onlyWrites = call.effect == SystemCall.Effect.WRITE && call != SystemCall.PWRITEV2;
-    return this != NONE && (this != NO_WRITES || !onlyWrites);
-  }
+  ALL_WRITES
 }

@@ -30,7 +30,7 @@ import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
 import minos.host.disk.VolumeFiles;
-import minos.host.syscall.Supervisor;
+import minos.host.syscall.ProcessSupervisor;
 import minos.local.FreePorts;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
@@ -68,7 +68,12 @@ public final class RelayedServers implements Servers {
   /** How much longer than usual a start may take on this machine. */
   private final Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
 
-  private RelayedServers(Setup setup, Path folder, Time time, Function<String, ServerPlan> plans)
+  private RelayedServers(
+      Setup setup,
+      Supervision supervision,
+      Path folder,
+      Time time,
+      Function<String, ServerPlan> plans)
       throws IOException {
     this.setup = setup;
     this.time = time;
@@ -77,7 +82,8 @@ public final class RelayedServers implements Servers {
     }
     this.plans = plans;
     this.usesLinks = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesLinks);
-    this.supervisors = new ServerSupervisors(setup, folder, locations(), plans, this::redirect);
+    this.supervisors =
+        new ServerSupervisors(setup, supervision, folder, locations(), plans, this::redirect);
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
     this.messages = new RelayedMessageLog(log, time, setup.nodes());
@@ -111,14 +117,14 @@ public final class RelayedServers implements Servers {
     }
 
     @Override
-    public Optional<Supervisor> supervisor(String node) {
+    public Optional<ProcessSupervisor> supervisor(String node) {
       return supervisors.ofFiles(node);
     }
 
     @Override
     public StoredFiles files(String node) throws FaultNotInjected {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
-      supervisor(node).ifPresent(Supervisor::expectForeignChanges);
+      supervisor(node).ifPresent(ProcessSupervisor::expectForeignChanges);
       return new VolumeFiles(site.data(), plans.apply(node).layout().apply(site));
     }
 
@@ -184,11 +190,12 @@ public final class RelayedServers implements Servers {
    *
    * @param plans by node
    */
-  public static RelayedServers create(Setup setup, Time time, Function<String, ServerPlan> plans)
+  public static RelayedServers create(
+      Setup setup, Supervision supervision, Time time, Function<String, ServerPlan> plans)
       throws ClusterFailed {
     RelayedServers servers;
     try {
-      servers = new RelayedServers(setup, ClusterPrograms.folder(), time, plans);
+      servers = new RelayedServers(setup, supervision, ClusterPrograms.folder(), time, plans);
     } catch (IOException e) {
       throw new ClusterFailed(
           "cannot allocate ports or folders for the servers: " + e.getMessage(), e);
@@ -277,6 +284,16 @@ public final class RelayedServers implements Servers {
   @Override
   public void ready(Predicate<String> restarts) {
     supervisors.syncAll();
+  }
+
+  @Override
+  public Map<Capability, String> lacks() {
+    return supervisors.lacks();
+  }
+
+  /** The supervision with which a failed start may succeed; empty if it would fail with any. */
+  public Optional<Supervision> fallback(ClusterFailed failure) {
+    return supervisors.fallback(failure);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
+import minos.cluster.PowerLossRule;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.syscall.CallKinds;
-import minos.host.syscall.Supervisor;
+import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
 import minos.host.syscall.WatchedCalls;
 import minos.local.LocalProgram;
@@ -48,18 +52,26 @@ public final class ServerSupervisors implements AutoCloseable {
           Capability.PACKETS_RATE,
           Capability.HELD_DATA);
 
-  private final Map<String, Supervisor> byNode = new HashMap<>();
+  /** What snap-confine, sudo and su print if they get no privileges. */
+  private static final Pattern LACKS_PRIVILEGES =
+      Pattern.compile(
+          "(?i)snap-confine|privilege|set-?uid|capabilit|not permitted|\\b(sudo|su|doas):");
+
+  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  private final Map<String, ProcessSupervisor> byNode = new HashMap<>();
   private final boolean watchesFiles;
 
   ServerSupervisors(
       Setup setup,
+      Supervision supervision,
       Path folder,
       List<ServerLocation> servers,
       Function<String, ServerPlan> plans,
       BiFunction<ServerLocation, InetSocketAddress, OptionalInt> redirect)
       throws IOException {
     this.watchesFiles =
-        !Collections.disjoint(setup.needs(), OF_FILES)
+        supervision != Supervision.NONE
+            && !Collections.disjoint(setup.needs(), OF_FILES)
             && SupervisorProbe.here().filesObstacle().isEmpty();
     boolean usesLinks = servers.stream().anyMatch(server -> plans.apply(server.node()).usesLinks());
     boolean needsRelay =
@@ -68,47 +80,82 @@ public final class ServerSupervisors implements AutoCloseable {
                 || setup.deployment().latency().isPresent());
     // Links need no supervisor, but one that is there anyway updates them before each connection.
     boolean redirects =
-        (usesLinks ? watchesFiles : needsRelay)
+        supervision != Supervision.NONE
+            && (usesLinks ? watchesFiles : needsRelay)
             && SupervisorProbe.here().connectObstacle().isEmpty();
+    addLacks(supervision, usesLinks);
     CallKinds kinds = new CallKinds(setup.deployment().system() + setup.deployment().program());
     for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
-      Supervisor.Watch watch =
-          new Supervisor.Watch(
+      ProcessSupervisor.Watch watch =
+          new ProcessSupervisor.Watch(
               watchesFiles ? calls(setup) : WatchedCalls.NONE,
+              PowerLossRule.in(setup.settings()),
+              supervision == Supervision.WITH_ASYNCHRONOUS_IO,
               redirects ? Optional.of(target -> redirect.apply(server, target)) : Optional.empty(),
               file -> logs.stream().anyMatch(log -> log.matches(file)),
               kinds);
       byNode.put(
           server.node(),
-          new Supervisor(server.data(), folder.resolve(server.node() + ".calls"), watch));
+          new ProcessSupervisor(server.data(), folder.resolve(server.node() + ".calls"), watch));
     }
   }
 
   private static WatchedCalls calls(Setup setup) {
-    if (setup.needsAny(Capability.DISK_TROUBLE)) {
-      return WatchedCalls.ALL_WRITES;
+    return setup.needsAny(Capability.DISK_TROUBLE)
+        ? WatchedCalls.ALL_WRITES
+        : WatchedCalls.DATA_WRITES;
+  }
+
+  private void addLacks(Supervision supervision, boolean usesLinks) {
+    if (supervision == Supervision.WITH_ASYNCHRONOUS_IO) {
+      String why =
+          "the servers did not start without io_uring or AIO, whose syncs Minos cannot see";
+      lacks.put(Capability.POWER_LOSS, why);
+      lacks.put(Capability.TORN_WRITES, why);
+    } else if (supervision == Supervision.NONE) {
+      String why =
+          "the servers need a set-uid program, as snaps do, so only root can watch their system"
+              + " calls";
+      OF_FILES.forEach(it -> lacks.put(it, why));
+      if (!usesLinks) {
+        OF_LINKS.forEach(it -> lacks.put(it, why));
+      }
     }
-    return setup.needsAny(Capability.SYSTEM_CALLS)
-        ? WatchedCalls.DATA_WRITES
-        : WatchedCalls.NO_WRITES;
+  }
+
+  Map<Capability, String> lacks() {
+    return lacks;
+  }
+
+  /** What to try after a failed start; empty if the supervisors cannot have caused the failure. */
+  Optional<Supervision> fallback(ClusterFailed failure) {
+    if (byNode.values().stream().anyMatch(ProcessSupervisor::hasRefusedAsynchronousIo)) {
+      return Optional.of(Supervision.WITH_ASYNCHRONOUS_IO);
+    }
+    boolean hasWithheldPrivileges =
+        !byNode.isEmpty() && !System.getProperty("user.name").equals("root");
+    return hasWithheldPrivileges
+            && LACKS_PRIVILEGES.matcher(String.valueOf(failure.getMessage())).find()
+        ? Optional.of(Supervision.NONE)
+        : Optional.empty();
   }
 
   LocalProgram around(String node, LocalProgram program) throws IOException {
-    Supervisor supervisor = byNode.get(node);
+    ProcessSupervisor supervisor = byNode.get(node);
     return supervisor == null || ScriptInterpreter.missing(program).isPresent()
         ? program
         : supervisor.around(program);
   }
 
-  Optional<Supervisor> ofFiles(String node) {
+  Optional<ProcessSupervisor> ofFiles(String node) {
     return Optional.ofNullable(byNode.get(node)).filter(any -> watchesFiles);
   }
 
   void syncAll() {
     try {
-      for (Supervisor supervisor : byNode.values()) {
+      for (ProcessSupervisor supervisor : byNode.values()) {
         supervisor.syncAll();
       }
     } catch (IOException e) {
@@ -118,6 +165,6 @@ public final class ServerSupervisors implements AutoCloseable {
 
   @Override
   public void close() {
-    byNode.values().forEach(Supervisor::close);
+    byNode.values().forEach(ProcessSupervisor::close);
   }
 }

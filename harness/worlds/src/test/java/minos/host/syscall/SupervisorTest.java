@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import minos.cluster.CallPoint;
+import minos.cluster.PowerLossRule;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,23 +35,18 @@ class SupervisorTest {
 
   @TempDir private Path root = Path.of(".");
   private Path data = Path.of(".");
-  private WatchedCalls calls = WatchedCalls.DATA_WRITES;
 
   @BeforeEach
   void needs_seccomp() throws IOException {
-    assumeTrue(SupervisorProbe.here().filesObstacle().isEmpty(), SupervisorProbe.here().toString());
+    SupervisedScripts.requireSupervisor();
     data = Files.createDirectory(root.resolve("data"));
   }
 
-  private Supervisor supervisor() throws IOException {
-    return new Supervisor(
-        data,
-        root.resolve("own"),
-        new Supervisor.Watch(
-            calls, Optional.empty(), any -> false, new CallKinds(root.toString())));
+  private ProcessSupervisor supervisor() throws IOException {
+    return SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false);
   }
 
-  private LocalProgram script(Supervisor supervisor, String text) throws IOException {
+  private LocalProgram script(ProcessSupervisor supervisor, String text) throws IOException {
     return supervisor.around(LocalProgram.of("sh", "-ec", text).in(data));
   }
 
@@ -72,10 +68,10 @@ class SupervisorTest {
           printf 1 >a | {}
           printf 1 >a; sync . | {a=}
           printf 1 >a; sync a .; printf 2 >>a | {a=1}
-          printf 1 >a; sync a .; printf 2 >new; sync new; mv new a | {a=1}
+          printf 1 >a; sync a .; printf 2 >new; sync new; mv new a | {a=1, new=2}
           printf 1 >a; sync a .; printf 2 >new; mv new a; sync . | {a=}
           printf 1 >a; sync a .; rm a | {a=1}
-          printf 1 >a; sync a .; printf 2 >a | {a=}
+          printf 1 >a; sync a .; printf 2 >a | {a=1}
           ln -s "$PWD" ../link; cd /; printf 1 >"$OLDPWD/../link/a"; cd "$OLDPWD"; sync . | {a=}
           printf 1 >../x; dd if=../x of=a oflag=dsync; sync . | {a=1}
           printf 1 >../x; exec 7>a; dd if=../x of=/proc/self/fd/7 oflag=dsync; sync . | {a=1}
@@ -83,9 +79,9 @@ class SupervisorTest {
           """)
   void knows_what_unchanged_programs_have_synced(String script, String survives)
       throws IOException {
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       CommandResult result = script(supervisor, script).run(LIMIT);
-      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
+      WatchedData.PowerLoss unused = supervisor.lose(Optional.empty());
 
       assertTrue(result.succeeded(), result.output());
       assertEquals(survives, files().toString());
@@ -113,8 +109,8 @@ class SupervisorTest {
 
   @Test
   void loses_a_write_that_it_has_not_seen_long_after_quick_syncs() throws IOException {
-    calls = WatchedCalls.NO_WRITES;
-    misses_none_of_many_quick_syncs("d; w for 1..9; sleep 2; syswrite F, 2", "{a=111111111}");
+    misses_none_of_many_quick_syncs(
+        "d; open G, q(>&F); w for 1..9; sleep 2; syswrite G, 2", "{a=111111111}");
   }
 
   @ParameterizedTest
@@ -135,7 +131,7 @@ class SupervisorTest {
   void opens_data_files_as_the_kernel_would_but_with_high_numbers(String perl, String output)
       throws IOException {
     assumeTrue(HighDescriptors.ARE_POSSIBLE);
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       LocalProgram program = supervisor.around(LocalProgram.of("perl", "-e", perl).in(data));
 
       assertEquals(output, program.run(LIMIT).output().strip());
@@ -144,7 +140,7 @@ class SupervisorTest {
 
   @Test
   void opens_a_file_for_a_program_that_may_have_only_few() throws IOException {
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       assertEquals(
           new CommandResult(0, "1"),
           script(supervisor, "ulimit -n 64; printf 1 >a; cat a").run(LIMIT));
@@ -155,7 +151,7 @@ class SupervisorTest {
   void sees_writes_through_a_copied_descriptor_after_a_restart() throws IOException {
     assumeTrue(HighDescriptors.ARE_POSSIBLE);
     String overwrite = "perl -e 'open F, \">a\"; open G, \">&F\"; syswrite G, 123; truncate G, 1'";
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
       assertEquals(1, supervisor.written());
 
@@ -168,36 +164,20 @@ class SupervisorTest {
   void takes_an_msync_for_the_mapped_file_only() throws IOException {
     assumeTrue(SystemCall.IS_X86);
     String msync = "open F, \"+<a\"; syscall 26, syscall(9, 0, 1, 3, 1, fileno F, 0), 1, 4";
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       assertTrue(
           script(supervisor, "printf 1 >a; printf 2 >b; sync .; perl -e '" + msync + "'")
               .run(LIMIT)
               .succeeded());
-      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
+      WatchedData.PowerLoss unused = supervisor.lose(Optional.empty());
 
       assertEquals("{a=1, b=}", files().toString());
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "printf 1 >a; mv a b, []",
-    "mkdir d; printf 1 >d/a; mv d/a a, [MOVE_BETWEEN_FOLDERS]",
-    "mkdir d; mv d e, [MOVE_BETWEEN_FOLDERS]",
-    "perl -e 'sysopen F => q(.) => 020200001', [UNNAMED_FILE]",
-    "dd if=/dev/null of=a oflag=dsync, [SYNCHRONOUS_FILE]"
-  })
-  void tells_what_no_power_loss_takes(String script, String spared) throws IOException {
-    try (Supervisor supervisor = supervisor()) {
-      assertTrue(script(supervisor, script).run(LIMIT).succeeded());
-
-      assertEquals(spared, supervisor.kinds().spared().toString());
-    }
-  }
-
   @Test
   void passes_on_the_exit_code_and_the_environment() throws IOException {
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       assertEquals(
           new CommandResult(7, "none\n"),
           script(supervisor, "echo ${PERL_BADLANG:-none}; exit 7").run(LIMIT));
@@ -208,7 +188,7 @@ class SupervisorTest {
   @CsvSource({"false, {new=1}", "true, {a=1}"})
   void holds_a_thread_before_or_after_a_call_until_it_is_let_go(boolean isAfter, String meanwhile)
       throws Exception {
-    try (Supervisor supervisor = supervisor()) {
+    try (ProcessSupervisor supervisor = supervisor()) {
       CallTrap trap =
           supervisor.set(
               new CallPoint("rename new after write", isAfter, 0, CallPoint.Then.KILL, false));
@@ -237,8 +217,8 @@ class SupervisorTest {
   @CsvSource({"true, false, No space left", "false, true, Input/output error"})
   void fails_calls_on_the_data_only(boolean isFull, boolean failsSync, String error)
       throws IOException {
-    try (Supervisor supervisor = supervisor()) {
-      supervisor.use(new Supervisor.DiskRule(0, isFull, failsSync));
+    try (ProcessSupervisor supervisor = supervisor()) {
+      supervisor.use(new ProcessSupervisor.DiskRule(0, isFull, failsSync));
       CommandResult result =
           script(
                   supervisor,
@@ -249,18 +229,6 @@ class SupervisorTest {
           result.output().startsWith("outside") && result.output().contains(error),
           result.output());
       assertEquals(1, supervisor.report().failed());
-    }
-  }
-
-  @Test
-  void takes_nothing_from_a_program_whose_syncs_it_cannot_see() throws IOException {
-    try (Supervisor supervisor = supervisor()) {
-      CommandResult unusedResult =
-          script(supervisor, "perl -e 'syscall 425, 0, 0'; printf 1 >a").run(LIMIT);
-      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
-
-      assertEquals("{a=1}", files().toString());
-      assertTrue(supervisor.blindness().orElseThrow().contains("io_uring"));
     }
   }
 

@@ -18,9 +18,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import minos.cluster.Grudge;
+import minos.cluster.PowerLossRule;
 import minos.host.cluster.ServerLocation;
 import minos.host.syscall.CallKinds;
-import minos.host.syscall.Supervisor;
+import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
 import minos.host.syscall.WatchedCalls;
 import minos.local.CommandResult;
@@ -132,13 +133,16 @@ class RelayTransparencyTest {
   @Test
   void looks_like_a_direct_one_if_it_is_redirected(@TempDir Path data) throws IOException {
     assumeTrue(SupervisorProbe.here().connectObstacle().isEmpty());
-    Supervisor.Watch watch =
-        new Supervisor.Watch(
+    ProcessSupervisor.Watch watch =
+        new ProcessSupervisor.Watch(
             WatchedCalls.NONE,
+            PowerLossRule.LINUX,
+            false,
             Optional.of(target -> OptionalInt.of(relay.redirect("n1", server, target))),
             file -> false,
             new CallKinds(""));
-    try (Supervisor supervisor = new Supervisor(data, folder.resolve("calls"), watch)) {
+    try (ProcessSupervisor supervisor =
+        new ProcessSupervisor(data, folder.resolve("calls"), watch)) {
       assertEquals(output(calling(port)), output(supervisor.around(calling(port))));
     }
   }

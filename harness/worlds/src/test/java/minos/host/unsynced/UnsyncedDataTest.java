@@ -1,4 +1,4 @@
-package minos.host.syscall;
+package minos.host.unsynced;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,18 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import minos.host.syscall.SystemCall.Effect;
+import minos.cluster.PowerLossRule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A power loss of a plain process")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -43,15 +47,18 @@ class UnsyncedDataTest {
   /** Makes random calls on real files and on the twin. */
   private static final class Trial {
     private final Path folder;
+    private final PowerLossRule rule;
     private final UnsyncedData data;
     private final Map<String, Content> names = new TreeMap<>();
 
     /** What each name has been since the folder was synced, the oldest first. */
     private final List<Map<String, Content>> unsyncedNames = new ArrayList<>(List.of(Map.of()));
 
-    Trial(Path root) throws IOException {
+    Trial(Path root, PowerLossRule rule) throws IOException {
+      this.rule = rule;
       folder = Files.createDirectories(root.resolve("data"));
-      data = new UnsyncedData(folder, Files.createDirectory(root.resolve("kept")), any -> false);
+      data =
+          new UnsyncedData(folder, Files.createDirectory(root.resolve("kept")), rule, any -> false);
     }
 
     void call(SplittableRandom random) throws IOException {
@@ -60,23 +67,28 @@ class UnsyncedDataTest {
       Content content = names.get(name);
       int choice = random.nextInt(12);
       if (choice == 0) {
-        data.record(new FileCall(Effect.FSYNC, folder, folder, 0, Path.of("/")));
+        data.sync(folder, folder, false);
         unsyncedNames.clear();
       } else if (content == null || choice < 5) {
-        data.record(new FileCall(Effect.OPEN, file, file, FileCall.CREATE, Path.of("/")));
-        String text = String.valueOf(random.nextInt(1000));
+        if (content == null) {
+          data.create(file);
+        }
+        String text = String.valueOf(random.nextInt(1000)).repeat(700);
         Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         names.computeIfAbsent(name, any -> new Content()).written += text;
       } else if (choice < 9) {
-        data.record(new FileCall(Effect.FSYNC, file, file, 0, Path.of("/")));
+        data.sync(file, file, false);
+        if (rule == PowerLossRule.LINUX) {
+          unsyncedNames.clear();
+        }
         content.synced = content.written;
       } else if (choice < 11) {
         String other = NAMES.get((NAMES.indexOf(name) + 1) % 3);
-        data.record(new FileCall(Effect.RENAME, file, folder.resolve(other), 0, Path.of("/")));
+        assertTrue(data.rename(file, folder.resolve(other)));
         Files.move(file, folder.resolve(other), StandardCopyOption.ATOMIC_MOVE);
         names.put(other, names.remove(name));
       } else {
-        data.record(new FileCall(Effect.UNLINK, file, file, 0, Path.of("/")));
+        data.remove(file);
         Files.delete(file);
         names.remove(name);
       }
@@ -89,8 +101,8 @@ class UnsyncedDataTest {
     }
   }
 
-  private Trial trial(int seed) throws IOException {
-    Trial trial = new Trial(root.resolve(String.valueOf(seed)));
+  private Trial trial(PowerLossRule rule, int seed) throws IOException {
+    Trial trial = new Trial(root.resolve(String.valueOf(seed)), rule);
     SplittableRandom random = new SplittableRandom(seed);
     for (int step = 0; step < 30; step++) {
       trial.call(random);
@@ -98,10 +110,11 @@ class UnsyncedDataTest {
     return trial;
   }
 
-  @Test
-  void leaves_exactly_what_was_synced() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void leaves_exactly_what_was_synced(PowerLossRule rule) throws IOException {
     for (int seed = 0; seed < 200; seed++) {
-      Trial trial = trial(seed);
+      Trial trial = trial(rule, seed);
       UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
       for (String name : NAMES) {
         assertEquals(
@@ -112,12 +125,13 @@ class UnsyncedDataTest {
     }
   }
 
-  @Test
-  void that_tears_leaves_for_each_name_a_file_that_it_has_had_with_at_least_its_synced_part()
-      throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void that_tears_leaves_for_each_name_a_file_that_it_has_had_with_at_least_its_synced_part(
+      PowerLossRule rule) throws IOException {
     int torn = 0;
     for (int seed = 0; seed < 200; seed++) {
-      Trial trial = trial(seed);
+      Trial trial = trial(rule, seed);
       UnsyncedData.Loss unused = trial.data.lose(Optional.of(new SplittableRandom(seed)));
       for (String name : NAMES) {
         Optional<String> found = trial.found(name);
@@ -142,24 +156,25 @@ class UnsyncedDataTest {
                 : 0;
       }
     }
-    assertTrue(torn > 20, "only " + torn + " files were torn");
+    assertTrue(torn > (rule == PowerLossRule.POSIX ? 20 : 5), "only " + torn + " files were torn");
   }
 
   @Test
   void takes_pages_that_were_overwritten_after_the_copy_unless_they_were_synced()
       throws IOException {
-    Trial trial = new Trial(root);
+    Trial trial = new Trial(root, PowerLossRule.LINUX);
     for (String name : List.of("a", "b")) {
       Path file = Files.writeString(trial.folder.resolve(name), "old");
-      trial.data.record(new FileCall(Effect.OPEN, file, file, 1, Path.of("/")));
+      trial.data.openForWriting(file);
     }
-    trial.data.copyRecentFiles(FileTime.fromMillis(0));
+    trial.data.copyFilesInUse(Instant.EPOCH);
     Files.writeString(trial.folder.resolve("a"), "new", StandardOpenOption.WRITE);
     Path synced = Files.writeString(trial.folder.resolve("b"), "new", StandardOpenOption.WRITE);
-    trial.data.record(new FileCall(Effect.FSYNC, synced, synced, 0, Path.of("/")));
+    trial.data.sync(synced, synced, false);
 
     assertEquals(
-        new UnsyncedData.Loss(3, List.of("a"), List.of()), trial.data.lose(Optional.empty()));
+        new UnsyncedData.Loss(3, List.of("a"), List.of(), false),
+        trial.data.lose(Optional.empty()));
     assertEquals(
         List.of("old", "new"),
         List.of(trial.found("a").orElseThrow(), trial.found("b").orElseThrow()));
@@ -167,15 +182,77 @@ class UnsyncedDataTest {
 
   @Test
   void takes_overwritten_pages_at_the_beginning_of_a_large_file() throws IOException {
-    Trial trial = new Trial(root);
+    Trial trial = new Trial(root, PowerLossRule.LINUX);
     Path file = trial.folder.resolve("a");
     try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
-      log.setLength(300 << 20);
-      trial.data.record(new FileCall(Effect.OPEN, file, file, 1, Path.of("/")));
-      assertFalse(trial.data.copyRecentFiles(FileTime.fromMillis(0)));
+      log.write("x".repeat(129 << 20).getBytes(StandardCharsets.UTF_8));
+      log.seek(0);
+      trial.data.openForWriting(file);
+      assertFalse(trial.data.copyFilesInUse(Instant.EPOCH));
       log.write(7);
     }
 
     assertEquals(4096, trial.data.lose(Optional.empty()).bytes());
+  }
+
+  @Test
+  void takes_overwritten_pages_anywhere_in_a_sparse_file_and_whatever_the_time_of_a_mapped_one()
+      throws IOException {
+    Trial trial = new Trial(root, PowerLossRule.LINUX);
+    Path file = trial.folder.resolve("a");
+    try (RandomAccessFile table = new RandomAccessFile(file.toFile(), "rw")) {
+      table.setLength(8L << 30);
+      trial.data.mapShared(file);
+      trial.data.sync(file, file, false);
+      assertTrue(trial.data.copyFilesInUse(Instant.parse("2999-01-01T00:00:00Z")));
+      table.seek(7L << 30);
+      table.write(7);
+    }
+
+    assertEquals(4096, trial.data.lose(Optional.empty()).bytes());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void leaves_the_names_of_one_instant_and_whole_pages_unless_it_says_that_only_posix_allows_it(
+      PowerLossRule rule) throws IOException {
+    int onlyPosix = 0;
+    for (int seed = 0; seed < 200; seed++) {
+      Trial trial = trial(rule, seed);
+      if (trial.data.lose(Optional.of(new SplittableRandom(seed))).isOnlyPosix()) {
+        onlyPosix++;
+        continue;
+      }
+      Map<String, String> found = new TreeMap<>();
+      for (String name : NAMES) {
+        trial.found(name).ifPresent(text -> found.put(name, text));
+      }
+      assertTrue(
+          trial.unsyncedNames.stream().anyMatch(names -> explains(names, found)), "seed " + seed);
+    }
+    assertEquals(rule == PowerLossRule.POSIX, onlyPosix > 0);
+  }
+
+  private static boolean explains(Map<String, Content> names, Map<String, String> found) {
+    return names.keySet().equals(found.keySet())
+        && names.entrySet().stream()
+            .allMatch(file -> {
+              String text = found.getOrDefault(file.getKey(), "");
+              return List.of(file.getValue().synced, file.getValue().written).contains(text)
+                  || text.length() % 4096 == 0;
+            });
+  }
+
+  @Test
+  void keeps_synchronous_appends_of_two_threads_that_both_saw_the_old_size() throws IOException {
+    Trial trial = new Trial(root, PowerLossRule.LINUX);
+    Path file = Files.createFile(trial.folder.resolve("a"));
+    trial.data.write(file, new UnsyncedData.SynchronousWrite(1, OptionalLong.empty(), 2, true));
+    trial.data.write(file, new UnsyncedData.SynchronousWrite(2, OptionalLong.empty(), 3, true));
+    trial.data.copyFilesInUse(Instant.EPOCH);
+    Files.writeString(file, "11222 plain");
+    UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
+
+    assertEquals("11222", Files.readString(file));
   }
 }

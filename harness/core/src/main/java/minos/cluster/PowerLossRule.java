@@ -1,0 +1,35 @@
+package minos.cluster;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Which states a power loss of a plain process may leave. */
+public enum PowerLossRule {
+  /** Those that ext4 or XFS can leave. */
+  LINUX,
+  /** Also some that only POSIX allows, such as a synced file without its name. */
+  POSIX;
+
+  /** As in {@code --set power-loss=posix}. */
+  public static final String SETTING = "power-loss";
+
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * The rule that the settings of a run choose.
+   *
+   * @throws IllegalArgumentException with one clear line if there is no such rule
+   */
+  public static PowerLossRule in(Map<String, String> settings) {
+    String label = settings.getOrDefault(SETTING, LINUX.label());
+    return Stream.of(values())
+        .filter(rule -> rule.label().equals(label))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s=%s: must be linux or posix".formatted(SETTING, label)));
+  }
+}

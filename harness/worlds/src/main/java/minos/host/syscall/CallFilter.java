@@ -1,0 +1,106 @@
+package minos.host.syscall;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A seccomp filter that hands some calls to a supervisor, and allows all others.
+ *
+ * @param allWrites whether also to watch descriptors that are no {@link HighDescriptors}
+ * @param allOpens whether also to watch those that only read
+ */
+record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allOpens) {
+  private static final int LOAD = 0x20;
+  private static final int IF_EQUAL = 0x15;
+  private static final int IF_AT_LEAST = 0x35;
+  private static final int IF_ANY_BIT = 0x45;
+  private static final int RETURN = 0x06;
+  private static final Instruction ALLOW = new Instruction(RETURN, 0, 0, 0x7fff0000);
+  private static final Instruction NOTIFY = new Instruction(RETURN, 0, 0, 0x7fc00000);
+
+  /** Offsets in struct seccomp_data. */
+  private static final int NUMBER = 0;
+
+  private static final int ARCHITECTURE = 4;
+  private static final int ARGUMENTS = 16;
+
+  private static final int MAP_SHARED = 1;
+  private static final int F_DUPFD = 0;
+  private static final int F_DUPFD_CLOEXEC = 1030;
+
+  private record Instruction(int code, int skipIfTrue, int skipIfFalse, int operand) {}
+
+  private record Comparison(int code, int operand) {}
+
+  /** The program, in classic BPF. */
+  byte[] program() {
+    List<Instruction> code = new ArrayList<>();
+    code.add(load(ARCHITECTURE));
+    code.add(new Instruction(IF_EQUAL, 1, 0, SystemCall.IS_X86 ? 0xC000003E : 0xC00000B7));
+    code.add(ALLOW);
+    code.add(load(NUMBER));
+    for (SystemCall call : SystemCall.values()) {
+      if (call.number >= 0 && watched.test(call)) {
+        List<Instruction> decision = decision(call);
+        code.add(new Instruction(IF_EQUAL, 0, decision.size(), call.number));
+        code.addAll(decision);
+      }
+    }
+    code.add(ALLOW);
+    ByteBuffer bytes = ByteBuffer.allocate(8 * code.size()).order(ByteOrder.nativeOrder());
+    for (Instruction each : code) {
+      bytes
+          .putShort((short) each.code())
+          .put((byte) each.skipIfTrue())
+          .put((byte) each.skipIfFalse())
+          .putInt(each.operand());
+    }
+    return bytes.array();
+  }
+
+  private List<Instruction> decision(SystemCall call) {
+    return switch (call) {
+      // A start opens thousands of files only to read them.
+      case OPEN, OPENAT ->
+          allOpens
+              ? List.of(NOTIFY)
+              : notifyIfAny(
+                  call == SystemCall.OPEN ? 1 : 2,
+                  new Comparison(IF_ANY_BIT, FileCall.WRITE_MODES | FileCall.CREATE));
+      // A shell moves its files to the standard descriptors, 0 to 2.
+      case WRITE, WRITEV, SENDFILE, SPLICE ->
+          allWrites
+              ? List.of(NOTIFY)
+              : notifyIfAny(
+                  call.first,
+                  new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),
+                  equal(0),
+                  equal(1),
+                  equal(2));
+      case MMAP -> notifyIfAny(3, new Comparison(IF_ANY_BIT, MAP_SHARED));
+      case FCNTL -> notifyIfAny(1, equal(F_DUPFD), equal(F_DUPFD_CLOEXEC));
+      default -> List.of(NOTIFY);
+    };
+  }
+
+  private static List<Instruction> notifyIfAny(int argument, Comparison... comparisons) {
+    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS + 8 * argument)));
+    for (Comparison each : comparisons) {
+      code.add(new Instruction(each.code(), 0, 1, each.operand()));
+      code.add(NOTIFY);
+    }
+    code.add(ALLOW);
+    return code;
+  }
+
+  private static Comparison equal(int operand) {
+    return new Comparison(IF_EQUAL, operand);
+  }
+
+  private static Instruction load(int offset) {
+    return new Instruction(LOAD, 0, 0, offset);
+  }
+}

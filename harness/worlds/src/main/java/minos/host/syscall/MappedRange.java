@@ -1,0 +1,35 @@
+package minos.host.syscall;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A part of a file that an {@code msync} names. */
+record MappedRange(Path file, long from, long to) {
+  /** As in {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
+  private static final Pattern SHARED_MAPPING =
+      Pattern.compile("(?m)^(\\w+)-(\\w+) ...s (\\w+) [^/\\n]*(/.*)");
+
+  /** One for each mapping of a file in the folder that the call's addresses overlap. */
+  static List<MappedRange> of(CallListener.Call call, Path folder) throws IOException {
+    List<MappedRange> ranges = new ArrayList<>();
+    Matcher mapping =
+        SHARED_MAPPING.matcher(
+            new String(Files.readAllBytes(call.proc("maps")), StandardCharsets.UTF_8));
+    while (mapping.find()) {
+      long start = Long.parseLong(mapping.group(1), 16);
+      long from = Math.max(start, call.argument(0));
+      long to = Math.min(Long.parseLong(mapping.group(2), 16), call.argument(0) + call.argument(1));
+      if (from < to && mapping.group(4).startsWith(folder + "/")) {
+        long shift = Long.parseLong(mapping.group(3), 16) - start;
+        ranges.add(new MappedRange(Path.of(mapping.group(4)), from + shift, to + shift));
+      }
+    }
+    return ranges;
+  }
+}

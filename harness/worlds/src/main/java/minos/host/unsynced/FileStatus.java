@@ -1,0 +1,71 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What {@code statx} says of a file, without the times of its changes, for which Java always asks.
+ * Since Linux 6.13 a file whose times were read gets new ones with its next write, which the server
+ * must then sync, too.
+ */
+record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
+  private static final int STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
+  private static final int TYPE_INODE_SIZE_BLOCKS_AND_BIRTH = 0xF01;
+
+  /**
+   * Identifies a file.
+   *
+   * @param birthNanos tells it from a removed file that had the same number
+   */
+  record Inode(long device, long number, long birthNanos) {}
+
+  /** Empty if there is no file with this absolute name. */
+  static Optional<FileStatus> of(Path file) {
+    byte[] result = new byte[256];
+    if (NativeFiles.syscall(
+            STATX, 0, NativeFiles.name(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
+        != 0) {
+      return Optional.empty();
+    }
+    ByteBuffer fields = ByteBuffer.wrap(result).order(ByteOrder.nativeOrder());
+    long birthNanos = fields.getLong(80) * 1_000_000_000 + fields.getInt(88);
+    Inode inode = new Inode(fields.getLong(136), fields.getLong(32), birthNanos);
+    boolean isRegular = (fields.getShort(28) & 0xF000) == 0x8000;
+    return Optional.of(new FileStatus(inode, fields.getLong(40), fields.getLong(48), isRegular));
+  }
+
+  static Optional<FileStatus> ofRegular(Path file) {
+    return of(file).filter(FileStatus::isRegular);
+  }
+
+  /** The regular files below a folder, by name. */
+  static SortedMap<Path, FileStatus> below(Path folder) throws IOException {
+    SortedMap<Path, FileStatus> files = new TreeMap<>();
+    Files.walkFileTree(
+        folder,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path path, BasicFileAttributes file) {
+            if (file.isRegularFile()) {
+              ofRegular(path).ifPresent(status -> files.put(path, status));
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path path, IOException removedMeanwhile) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return files;
+  }
+}

@@ -1,0 +1,69 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Metadata as in ext4 and XFS, which keep all changes in one journal, in order. A power loss takes
+ * only the end of the journal, so a change that is durable makes all earlier ones durable, in any
+ * folder.
+ */
+final class JournaledMetadata implements UnsyncedMetadata {
+  private final List<MetadataChange> uncommitted = new ArrayList<>();
+
+  @Override
+  public void add(MetadataChange change) throws IOException {
+    uncommitted.add(change);
+    commitFirst(uncommitted.size() - CHANGES_MAX);
+  }
+
+  @Override
+  public void commitJournal() throws IOException {
+    commitFirst(uncommitted.size());
+  }
+
+  /**
+   * XFS commits only up to the latest change of this folder, so the sync of the wrong one does not
+   * help.
+   */
+  @Override
+  public void syncFolder(Path folder) throws IOException {
+    for (int at = uncommitted.size() - 1; at >= 0; at--) {
+      MetadataChange change = uncommitted.get(at);
+      // Before a rename of one of its parents, the folder had another path.
+      if (change.folders().contains(folder)
+          || change.names().stream().anyMatch(folder::startsWith)) {
+        commitFirst(at + 1);
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void syncAll() throws IOException {
+    commitJournal();
+  }
+
+  private void commitFirst(int count) throws IOException {
+    for (int done = 0; done < count; done++) {
+      uncommitted.removeFirst().discard();
+    }
+  }
+
+  @Override
+  public List<MetadataChange> undo(LossChoices choices) throws IOException {
+    List<MetadataChange> undone = new ArrayList<>();
+    for (MetadataChange change :
+        uncommitted.reversed().subList(0, choices.lostChanges(uncommitted.size()))) {
+      if (!change.undo()) {
+        break;
+      }
+      undone.add(change);
+      // A file that kept a later write would need its new size from the lost part of the journal.
+      choices.loseAllFromNowOn();
+    }
+    return undone;
+  }
+}

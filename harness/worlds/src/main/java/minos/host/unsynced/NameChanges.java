@@ -1,0 +1,132 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Remembers what names were before a call changes them: a file by a hard link to it. */
+final class NameChanges {
+  private final Path kept;
+  private final Consumer<Path> onLastLink;
+  private long links;
+
+  /**
+   * Creates one for a data folder.
+   *
+   * @param kept a folder for the links, in the same file system
+   * @param onLastLink gets a link just before its file ends
+   */
+  NameChanges(Path kept, Consumer<Path> onLastLink) {
+    this.kept = kept;
+    this.onLastLink = onLastLink;
+  }
+
+  static boolean isFolder(Path name) {
+    return Files.isDirectory(name, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  static boolean exists(Path name) {
+    return Files.exists(name, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** The creation, removal or rename of anything but folders. */
+  MetadataChange ofFiles(Collection<Path> names) throws IOException {
+    Map<Path, Optional<Path>> before = new HashMap<>();
+    for (Path name : Set.copyOf(names)) {
+      try {
+        before.put(
+            name, Optional.of(Files.createLink(kept.resolve(String.valueOf(links++)), name)));
+      } catch (NoSuchFileException e) {
+        before.put(name, Optional.empty());
+      }
+    }
+    return new OfFiles(before, onLastLink);
+  }
+
+  /** Has for each name the link to its former file; empty if it had none. */
+  private record OfFiles(Map<Path, Optional<Path>> before, Consumer<Path> onLastLink)
+      implements MetadataChange {
+    @Override
+    public Type type() {
+      return Type.FILE_NAME;
+    }
+
+    @Override
+    public Set<Path> names() {
+      return before.keySet();
+    }
+
+    @Override
+    public boolean undo() throws IOException {
+      if (!folders().stream().allMatch(Files::isWritable)
+          || names().stream().anyMatch(NameChanges::isFolder)) {
+        return false;
+      }
+      for (Map.Entry<Path, Optional<Path>> name : before.entrySet()) {
+        Files.deleteIfExists(name.getKey());
+        if (name.getValue().isPresent()) {
+          Files.createLink(name.getKey(), name.getValue().get());
+        }
+      }
+      return true;
+    }
+
+    @Override
+    public void discard() throws IOException {
+      for (Path link : before.values().stream().flatMap(Optional::stream).toList()) {
+        if (!Files.isSymbolicLink(link) && Files.getAttribute(link, "unix:nlink").equals(1)) {
+          onLastLink.accept(link);
+        }
+        Files.delete(link);
+      }
+    }
+  }
+
+  private record OfFolders(Set<Path> names, BooleanSupplier undoing) implements MetadataChange {
+    @Override
+    public Type type() {
+      return Type.FOLDER_NAME;
+    }
+
+    @Override
+    public boolean undo() {
+      return undoing.getAsBoolean();
+    }
+  }
+
+  static MetadataChange folderCreation(Path name) {
+    return new OfFolders(Set.of(name), () -> !isFolder(name) || name.toFile().delete());
+  }
+
+  static MetadataChange folderRemoval(Path name) throws IOException {
+    Set<PosixFilePermission> mode = Files.getPosixFilePermissions(name);
+    return new OfFolders(Set.of(name), () -> isFolder(name) || recreate(name, mode));
+  }
+
+  private static boolean recreate(Path folder, Set<PosixFilePermission> mode) {
+    try {
+      Files.setPosixFilePermissions(Files.createDirectory(folder), mode);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** The rename of a folder to a name that is free. */
+  static MetadataChange folderRename(Path from, Path to) {
+    return new OfFolders(
+        Set.of(from, to),
+        () -> !exists(to) || (!exists(from) && to.toFile().renameTo(from.toFile())));
+  }
+}

@@ -1,0 +1,26 @@
+package minos.host.unsynced;
+
+import com.sun.jna.Native;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** The functions on files that Java does not have. Only for Linux with 64 bits. */
+final class NativeFiles {
+  static {
+    Native.register("c");
+  }
+
+  private NativeFiles() {}
+
+  static byte[] name(Path file) {
+    return (file + "\0").getBytes(StandardCharsets.UTF_8);
+  }
+
+  static native long syscall(long number, long base, byte[] name, long how, long what, byte[] out);
+
+  static native int open(byte[] name, int flags);
+
+  static native long lseek(int descriptor, long offset, int whence);
+
+  static native int close(int descriptor);
+}

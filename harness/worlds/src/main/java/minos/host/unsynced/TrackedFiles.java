@@ -1,0 +1,113 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * The files that a server has opened for writing, by inode, so that renames and links do not
+ * matter.
+ */
+final class TrackedFiles {
+  private static final int SYNCED_ELSEWHERE_MAX = 1_000;
+
+  private final Map<FileStatus.Inode, UnsyncedFile> byInode = new HashMap<>();
+
+  /** Files that are being created, whose inode is not known yet. */
+  private final Set<Path> unborn = new HashSet<>();
+
+  /** The latest syncs of files that are not tracked, but may be moved into the data folder. */
+  private final SequencedMap<FileStatus.Inode, FileStatus> syncedElsewhere = new LinkedHashMap<>();
+
+  /** Files that were moved into the data folder, and of which no sync was seen. */
+  private final Set<FileStatus.Inode> ofUnknownOrigin = new HashSet<>();
+
+  void creating(Path name) {
+    noteBirths();
+    unborn.add(name);
+  }
+
+  /**
+   * Called before a name gets another file or none. If it has none now, its creation has failed.
+   */
+  void replacing(Path name) {
+    noteBirths();
+    unborn.removeIf(file -> file.startsWith(name));
+  }
+
+  private void noteBirths() {
+    unborn.removeIf(name -> {
+      Optional<FileStatus> status = FileStatus.ofRegular(name);
+      status.ifPresent(it -> byInode.put(it.inode(), UnsyncedFile.created()));
+      return status.isPresent();
+    });
+  }
+
+  Optional<UnsyncedFile> find(FileStatus status) {
+    noteBirths();
+    return Optional.ofNullable(byInode.get(status.inode()));
+  }
+
+  /** A file that was not tracked yet counts as durable as it is. */
+  UnsyncedFile track(FileStatus status) {
+    noteBirths();
+    return byInode.computeIfAbsent(status.inode(), any -> UnsyncedFile.durable(status));
+  }
+
+  void sync(FileStatus status) {
+    ofUnknownOrigin.remove(status.inode());
+    find(status)
+        .ifPresentOrElse(
+            file -> file.sync(status), () -> syncedElsewhere.putLast(status.inode(), status));
+    if (syncedElsewhere.size() > SYNCED_ELSEWHERE_MAX) {
+      syncedElsewhere.pollFirstEntry();
+    }
+  }
+
+  void movingIn(FileStatus status) {
+    FileStatus synced = syncedElsewhere.remove(status.inode());
+    if (synced != null) {
+      byInode.put(status.inode(), UnsyncedFile.durable(synced));
+    } else if (find(status).isEmpty() && status.size() > 0) {
+      ofUnknownOrigin.add(status.inode());
+    }
+  }
+
+  boolean isOfUnknownOrigin(FileStatus status) {
+    return ofUnknownOrigin.contains(status.inode());
+  }
+
+  /** Stops tracking a file that ends or leaves the data folder. */
+  void remove(Path name) {
+    FileStatus.of(name)
+        .map(FileStatus::inode)
+        .ifPresent(inode -> {
+          byInode.remove(inode);
+          ofUnknownOrigin.remove(inode);
+        });
+  }
+
+  /** Makes these files durable as they are now. */
+  void reset(Map<Path, FileStatus> files) throws IOException {
+    ofUnknownOrigin.clear();
+    for (Map.Entry<Path, FileStatus> each : files.entrySet()) {
+      Optional<UnsyncedFile> file = find(each.getValue());
+      if (file.isPresent()) {
+        file.get().reset(each.getKey(), each.getValue());
+      }
+    }
+  }
+
+  /** Forgets the unfinished calls of a server that has ended, and has left these files. */
+  void afterExit(Collection<FileStatus> files) {
+    files.forEach(status -> find(status).ifPresent(file -> file.afterExit(status)));
+    unborn.clear();
+  }
+}

@@ -1,0 +1,356 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.PowerLossRule;
+
+/**
+ * Knows from a server's calls what its data folder could lose with the power, and takes that away.
+ * It must get every sync and every change of a name or a size, just before the call takes place. It
+ * need not get every write. In doubt, data counts as durable.
+ *
+ * <p>A <i>handle</i> is a path that leads to a file even if that was renamed or removed, such as
+ * {@code /proc/7/fd/3}.
+ */
+public final class UnsyncedData {
+  private static final int COPIED_BYTES_MAX = 128 << 20;
+
+  private final Path folder;
+  private final PowerLossRule rule;
+  private final Predicate<Path> isLog;
+  private final TrackedFiles files = new TrackedFiles();
+  private final UnsyncedMetadata metadata;
+  private final NameChanges names;
+
+  /** By thread, the file of a synchronous write that may still be under way. */
+  private final Map<Integer, UnsyncedFile> writingSynchronously = new HashMap<>();
+
+  /**
+   * What a power loss has taken.
+   *
+   * @param bytes at the ends of files, and in overwritten pages
+   * @param files that have lost these bytes, or have their former size again
+   * @param names that have changed back
+   * @param isOnlyPosix whether neither ext4 nor XFS leaves such a state
+   */
+  public record Loss(long bytes, List<String> files, List<String> names, boolean isOnlyPosix) {}
+
+  /**
+   * A write that returns only when it is durable, as with {@code O_DSYNC}.
+   *
+   * @param position empty for the end of the file
+   * @param sharesPosition whether a write of another thread may move the position first
+   */
+  public record SynchronousWrite(
+      int thread, OptionalLong position, long bytes, boolean sharesPosition) {}
+
+  /**
+   * Begins with a folder that is durable.
+   *
+   * @param kept a folder beside it, for what was removed
+   * @param isLog files that are no data, and lose nothing
+   */
+  public UnsyncedData(Path folder, Path kept, PowerLossRule rule, Predicate<Path> isLog) {
+    this.folder = folder;
+    this.rule = rule;
+    this.isLog = isLog;
+    this.metadata = UnsyncedMetadata.of(rule);
+    this.names = new NameChanges(kept, files::remove);
+  }
+
+  /** Called at each call of a thread, which shows that its previous one has returned. */
+  public void endCallOf(int thread) {
+    UnsyncedFile file = writingSynchronously.remove(thread);
+    if (file != null) {
+      file.endSynchronousWrite(thread);
+    }
+  }
+
+  public void create(Path name) throws IOException {
+    files.creating(name);
+    metadata.add(names.ofFiles(List.of(name)));
+  }
+
+  public void createFolder(Path name) throws IOException {
+    if (!NameChanges.exists(name)) {
+      metadata.add(NameChanges.folderCreation(name));
+    }
+  }
+
+  /** Gives a file a further name; for a symbolic link, both names are that of the link. */
+  public void link(Path from, Path to) throws IOException {
+    if (isInside(to) && !NameChanges.exists(to)) {
+      files.replacing(to);
+      crossBorder(from, to);
+      metadata.add(names.ofFiles(List.of(to)));
+    }
+  }
+
+  public void remove(Path name) throws IOException {
+    files.replacing(name);
+    if (NameChanges.isFolder(name) && isInside(name)) {
+      metadata.add(NameChanges.folderRemoval(name));
+    } else if (NameChanges.exists(name) && isInside(name)) {
+      metadata.add(names.ofFiles(List.of(name)));
+    }
+  }
+
+  /** Returns whether a power loss can undo the rename. */
+  public boolean rename(Path from, Path to) throws IOException {
+    if (!NameChanges.exists(from) || from.equals(to)) {
+      return true;
+    }
+    files.replacing(to);
+    crossBorder(from, to);
+    if (!NameChanges.isFolder(from) && !NameChanges.isFolder(to)) {
+      MetadataChange change = names.ofFiles(Stream.of(from, to).filter(this::isInside).toList());
+      metadata.add(change);
+      return rule == PowerLossRule.LINUX || change.folders().size() == 1;
+    }
+    if (isInside(from) && isInside(to) && !NameChanges.exists(to)) {
+      metadata.add(NameChanges.folderRename(from, to));
+      return rule == PowerLossRule.LINUX;
+    }
+    metadata.syncAll();
+    return false;
+  }
+
+  /** Outside the data folder, only syncs are seen. */
+  private void crossBorder(Path from, Path to) throws IOException {
+    if (!isInside(from)) {
+      FileStatus.below(from).values().forEach(files::movingIn);
+    } else if (!isInside(to)) {
+      FileStatus.below(from).keySet().forEach(files::remove);
+    }
+  }
+
+  private boolean isInside(Path name) {
+    return name.startsWith(folder) && !name.equals(folder);
+  }
+
+  public void openForWriting(Path handle) {
+    FileStatus.ofRegular(handle).ifPresent(files::track);
+  }
+
+  public void write(Path handle) throws IOException {
+    change(handle, (file, status) -> file.beforeWrite(handle));
+  }
+
+  public void mapShared(Path handle) throws IOException {
+    change(handle, (file, status) -> file.beforeMapping(handle));
+  }
+
+  public void truncate(Path name, Path handle, long size) throws IOException {
+    change(
+        handle,
+        (file, status) -> {
+          if (size >= 0 && size != status.size()) {
+            Optional<MetadataChange> change = file.resize(name, handle, status, size);
+            if (change.isPresent()) {
+              metadata.add(change.get());
+            } else {
+              metadata.commitJournal();
+            }
+          }
+        });
+  }
+
+  /** Reserves blocks, and makes the file at least this large. */
+  public void allocate(Path name, Path handle, long size) throws IOException {
+    change(
+        handle,
+        (file, status) -> {
+          file.preallocate();
+          if (size > status.size()) {
+            truncate(name, handle, size);
+          }
+        });
+  }
+
+  public void write(Path handle, SynchronousWrite write) throws IOException {
+    change(
+        handle,
+        (file, status) -> {
+          writingSynchronously.put(write.thread(), file);
+          long from = write.position().orElse(status.size());
+          syncRange(file, status, from, file.beginSynchronousWrite(write, from));
+        });
+  }
+
+  /** Syncs a part of a mapped file. */
+  public void syncRange(Path handle, long from, long to) throws IOException {
+    change(
+        handle,
+        (file, status) -> {
+          if (from < Math.min(to, status.size())) {
+            syncRange(file, status, from, Math.min(to, status.size()));
+          }
+        });
+  }
+
+  private void syncRange(UnsyncedFile file, FileStatus status, long from, long to)
+      throws IOException {
+    if (file.needsJournal(status, to)) {
+      metadata.commitJournal();
+    }
+    file.syncRange(status, from, to);
+  }
+
+  private interface FileChange {
+    void apply(UnsyncedFile file, FileStatus status) throws IOException;
+  }
+
+  private void change(Path handle, FileChange change) throws IOException {
+    Optional<FileStatus> status = FileStatus.ofRegular(handle);
+    if (status.isPresent()) {
+      change.apply(files.track(status.get()), status.get());
+    }
+  }
+
+  /**
+   * Syncs a file or a folder.
+   *
+   * @param isDataOnly whether it is an {@code fdatasync}, which leaves the file's times alone
+   */
+  public void sync(Path name, Path handle, boolean isDataOnly) throws IOException {
+    FileStatus status =
+        FileStatus.of(handle).orElseThrow(() -> new NoSuchFileException(name.toString()));
+    if (!status.isRegular()) {
+      metadata.syncFolder(name);
+      return;
+    }
+    if (!isDataOnly
+        || files.find(status).map(file -> file.needsJournal(status, status.size())).orElse(true)) {
+      metadata.commitJournal();
+    }
+    files.sync(status);
+  }
+
+  /**
+   * Syncs a file outside the data folder, which on a real machine may be on another file system.
+   */
+  public void syncElsewhere(Path handle) {
+    FileStatus.ofRegular(handle).ifPresent(files::sync);
+  }
+
+  /** Makes everything durable as it is now. */
+  public void syncAll() throws IOException {
+    files.reset(dataFiles());
+    metadata.syncAll();
+  }
+
+  /**
+   * Forgets the unfinished calls of a server that has ended. What it has not synced stays unsynced.
+   */
+  public void afterExit() throws IOException {
+    writingSynchronously.clear();
+    files.afterExit(dataFiles().values());
+  }
+
+  /**
+   * Copies the files that are in use, so that a power loss can take what is overwritten from now
+   * on. The time of a mapped file says nothing: it moves only when a clean page gets dirty.
+   *
+   * @return whether it has all of them; else the smallest, and the beginning of the next
+   */
+  public boolean copyFilesInUse(Instant changedSince) throws IOException {
+    List<Map.Entry<Path, FileStatus>> smallestFirst = new ArrayList<>(dataFiles().entrySet());
+    smallestFirst.sort(Comparator.comparingLong(each -> each.getValue().size()));
+    long left = COPIED_BYTES_MAX;
+    for (Map.Entry<Path, FileStatus> each : smallestFirst) {
+      Optional<UnsyncedFile> file = files.find(each.getValue());
+      if (file.isPresent() && (file.get().isMapped() || hasChanged(each.getKey(), changedSince))) {
+        left = file.get().copy(each.getKey(), left);
+      }
+    }
+    return left >= 0;
+  }
+
+  private static boolean hasChanged(Path file, Instant since) {
+    return file.toFile().lastModified() >= since.toEpochMilli();
+  }
+
+  /** Whether a file has changed that the server was not seen to open for writing. */
+  public boolean hasUntrackedChanges(Instant since) throws IOException {
+    return dataFiles().entrySet().stream()
+        .anyMatch(
+            each -> files.find(each.getValue()).isEmpty() && hasChanged(each.getKey(), since));
+  }
+
+  /**
+   * Whether a file was written elsewhere and moved into the folder, without a sync that was seen.
+   */
+  public boolean hasFileOfUnknownOrigin() throws IOException {
+    return dataFiles().values().stream().anyMatch(files::isOfUnknownOrigin);
+  }
+
+  /** The size of the files that the server has opened for writing. */
+  public long writableBytes() throws IOException {
+    return dataFiles().values().stream()
+        .filter(status -> files.find(status).isPresent())
+        .mapToLong(FileStatus::size)
+        .sum();
+  }
+
+  /**
+   * Takes away what was not synced; the server must be down.
+   *
+   * @param random decides which part is lost; empty for all
+   */
+  public Loss lose(Optional<SplittableRandom> random) throws IOException {
+    afterExit();
+    LossChoices choices = new LossChoices(rule, random);
+    Set<Path> damaged = new TreeSet<>();
+    Set<Path> renamed = new TreeSet<>();
+    for (MetadataChange change : metadata.undo(choices)) {
+      (change.type() == MetadataChange.Type.SIZE ? damaged : renamed).addAll(change.names());
+    }
+    long bytes = 0;
+    for (Map.Entry<Path, FileStatus> each : dataFiles().entrySet()) {
+      Optional<UnsyncedFile> file = files.find(each.getValue());
+      long lost = file.isPresent() ? lose(each.getKey(), file.get(), choices) : 0;
+      if (lost > 0) {
+        damaged.add(each.getKey());
+        bytes += lost;
+      }
+    }
+    syncAll();
+    return new Loss(bytes, relative(damaged), relative(renamed), choices.isOnlyPosix());
+  }
+
+  /** A store may make a finished file read-only, which does not sync it. */
+  private static long lose(Path name, UnsyncedFile file, LossChoices choices) throws IOException {
+    boolean wasReadOnly = !Files.isWritable(name) && name.toFile().setWritable(true);
+    long lost = file.lose(name, choices);
+    if (wasReadOnly) {
+      name.toFile().setWritable(false);
+    }
+    return lost;
+  }
+
+  private List<String> relative(Set<Path> paths) {
+    return paths.stream().map(path -> folder.relativize(path).toString()).toList();
+  }
+
+  private SortedMap<Path, FileStatus> dataFiles() throws IOException {
+    SortedMap<Path, FileStatus> all = FileStatus.below(folder);
+    all.keySet().removeIf(isLog);
+    return all;
+  }
+}

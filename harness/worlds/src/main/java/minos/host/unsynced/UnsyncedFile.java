@@ -1,0 +1,254 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * What is durable of one file. It may lose what lies beyond its synced bytes, and the changes to
+ * those of its pages that were {@linkplain DiskPages copied} since their latest sync.
+ */
+final class UnsyncedFile {
+  /** A file up to this size is copied before each write that follows a sync. */
+  private static final int SMALL_BYTES = 64 << 10;
+
+  /**
+   * So much is copied before the first write, and before a truncation. The server waits meanwhile.
+   */
+  private static final int COPY_BYTES_MAX = 16 << 20;
+
+  private static final int THREADS_MAX = 256;
+
+  /** By thread, its latest synchronous write. Minos sees a call begin, but not end. */
+  private final SequencedMap<Integer, Range> synchronousWrites = new LinkedHashMap<>();
+
+  private DiskPages pages = new DiskPages();
+  private long syncedBytes;
+  private long syncedBlocks;
+
+  /**
+   * As set by a truncation or an allocation; the file has zeros from its synced bytes up to there.
+   */
+  private long length;
+
+  /** Its size before a truncation that nothing has followed yet. */
+  private OptionalLong sizeBeforeTruncation = OptionalLong.empty();
+
+  private boolean hasNewMetadata;
+  private boolean isPreallocated;
+  private boolean isMapped;
+  private boolean isBeforeFirstWrite = true;
+
+  private record Range(long from, long to) {}
+
+  private UnsyncedFile() {}
+
+  static UnsyncedFile created() {
+    UnsyncedFile file = new UnsyncedFile();
+    file.hasNewMetadata = true;
+    return file;
+  }
+
+  static UnsyncedFile durable(FileStatus status) {
+    UnsyncedFile file = new UnsyncedFile();
+    file.sync(status);
+    return file;
+  }
+
+  boolean isMapped() {
+    return isMapped;
+  }
+
+  void beforeMapping(Path file) throws IOException {
+    isMapped = true;
+    beforeWrite(file);
+  }
+
+  void beforeWrite(Path file) throws IOException {
+    if (isBeforeFirstWrite || syncedBytes <= SMALL_BYTES) {
+      long unused = copy(file, COPY_BYTES_MAX);
+    }
+    isBeforeFirstWrite = false;
+    sizeBeforeTruncation = OptionalLong.empty();
+  }
+
+  /** See {@link DiskPages#copy}. */
+  long copy(Path file, long budget) throws IOException {
+    long left = pages.copy(file, syncedBytes, budget);
+    synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
+    return left;
+  }
+
+  void preallocate() {
+    isPreallocated = true;
+  }
+
+  /**
+   * Whether a sync of its data up to a position must also commit the journal: for a new size, new
+   * blocks, or the first write to preallocated ones.
+   */
+  boolean needsJournal(FileStatus status, long end) {
+    boolean hasHoles = 512 * status.blocks() < status.size();
+    return hasNewMetadata
+        || isPreallocated
+        || hasHoles
+        || end > syncedBytes
+        || status.blocks() != syncedBlocks;
+  }
+
+  void sync(FileStatus status) {
+    syncRange(status, 0, status.size());
+  }
+
+  /** The kernel writes whole pages, so the rest of the first and the last one is synced, too. */
+  void syncRange(FileStatus status, long from, long to) {
+    pages.addHole(syncedBytes, from);
+    pages.forget(from, to);
+    long endOfPage = (long) DiskPages.pages(to) * DiskPages.PAGE;
+    syncedBytes = Math.max(syncedBytes, Math.max(to, Math.min(endOfPage, status.size())));
+    syncedBlocks = status.blocks();
+    hasNewMetadata = false;
+    sizeBeforeTruncation = OptionalLong.empty();
+  }
+
+  /** Returns the position up to which a synchronous write may reach. */
+  long beginSynchronousWrite(UnsyncedData.SynchronousWrite write, long from) {
+
+    // Two threads that append 10 bytes each may both see the size 0, and one of them then writes up
+    // to 20.
+    long start = from;
+    if (write.sharesPosition()) {
+      for (Range other : synchronousWrites.values()) {
+        start = other.from() <= from ? Math.max(start, other.to()) : start;
+      }
+    }
+    synchronousWrites.put(write.thread(), new Range(from, start + write.bytes()));
+    if (synchronousWrites.size() > THREADS_MAX) {
+      synchronousWrites.pollFirstEntry();
+    }
+    return start + write.bytes();
+  }
+
+  void endSynchronousWrite(int thread) {
+    synchronousWrites.remove(thread);
+  }
+
+  /** Makes it durable as it is now, which the server has not asked for. */
+  void reset(Path file, FileStatus status) throws IOException {
+    pages = new DiskPages();
+    sync(status);
+    length = 0;
+    isBeforeFirstWrite = true;
+    if (isMapped) {
+      beforeWrite(file);
+    }
+  }
+
+  /** Forgets the mappings and the unfinished calls of a server that has ended. */
+  void afterExit(FileStatus status) {
+    if (sizeBeforeTruncation.equals(OptionalLong.of(status.size()))) {
+      sync(status); // the truncation has not taken place
+    }
+    isMapped = false;
+    synchronousWrites.clear();
+    syncedBytes = Math.min(syncedBytes, status.size());
+    pages.forget((long) DiskPages.pages(syncedBytes) * DiskPages.PAGE, Long.MAX_VALUE);
+  }
+
+  /**
+   * Called before a call sets its size.
+   *
+   * @param handle a name under which it can be read now
+   * @return the change; empty if it cuts off too much to keep
+   */
+  Optional<MetadataChange> resize(Path name, Path handle, FileStatus status, long size)
+      throws IOException {
+    long oldSynced = Math.min(syncedBytes, status.size());
+    long newSynced = Math.min(oldSynced, size);
+    Optional<MetadataChange> change =
+        oldSynced - newSynced > COPY_BYTES_MAX
+            ? Optional.empty()
+            : Optional.of(
+                new Resize(
+                    name,
+                    status.inode(),
+                    pages.onDisk(handle, newSynced, oldSynced),
+                    oldSynced,
+                    length));
+    syncedBytes = newSynced;
+    length = size;
+    hasNewMetadata = true;
+    if (size < status.size()) {
+      sizeBeforeTruncation = OptionalLong.of(status.size());
+      pages.forget(size, Long.MAX_VALUE);
+      synchronousWrites.values().removeIf(write -> write.to() <= status.size());
+    }
+    return change;
+  }
+
+  private final class Resize implements MetadataChange {
+    private final Path name;
+    private final FileStatus.Inode inode;
+    private final byte[] cutOff;
+    private final long oldSynced;
+    private final long oldLength;
+
+    Resize(Path name, FileStatus.Inode inode, byte[] cutOff, long oldSynced, long oldLength) {
+      this.name = name;
+      this.inode = inode;
+      this.cutOff = cutOff;
+      this.oldSynced = oldSynced;
+      this.oldLength = oldLength;
+    }
+
+    @Override
+    public Set<Path> names() {
+      return Set.of(name);
+    }
+
+    @Override
+    public Type type() {
+      return Type.SIZE;
+    }
+
+    @Override
+    public boolean undo() throws IOException {
+      if (!FileStatus.of(name).map(FileStatus::inode).equals(Optional.of(inode))
+          || !Files.isWritable(name)) {
+        return false;
+      }
+      try (RandomAccessFile content = new RandomAccessFile(name.toFile(), "rw")) {
+        content.seek(oldSynced - cutOff.length);
+        content.write(cutOff);
+        content.setLength(Math.max(content.length(), oldLength));
+      }
+      syncedBytes = oldSynced;
+      length = oldLength;
+      return true;
+    }
+  }
+
+  /** Takes away what is not durable, and returns the number of those bytes. */
+  long lose(Path file, LossChoices choices) throws IOException {
+    try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
+      long size = content.length();
+      long synced = Math.min(syncedBytes, size);
+      long kept = choices.keptBytes(synced, size);
+      long newSize = Math.clamp(length, kept, size);
+      long lost = pages.restore(file, content, synced, choices::loses);
+      if (kept < size) {
+        lost += size - newSize + DiskPages.writtenBytes(file, content, kept, newSize);
+        content.setLength(kept);
+        content.setLength(newSize);
+      }
+      return lost;
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package minos.host.unsynced;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import minos.cluster.PowerLossRule;
+
+/** The changes of names and sizes that are not durable yet, by one {@link PowerLossRule}. */
+sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
+  /** Older ones count as durable, since each may keep a removed file alive. */
+  int CHANGES_MAX = 200;
+
+  static UnsyncedMetadata of(PowerLossRule rule) {
+    return rule == PowerLossRule.POSIX ? new PosixMetadata() : new JournaledMetadata();
+  }
+
+  void add(MetadataChange change) throws IOException;
+
+  /** Called when a journaling file system would commit all changes so far. */
+  void commitJournal() throws IOException;
+
+  void syncFolder(Path folder) throws IOException;
+
+  void syncAll() throws IOException;
+
+  /** Undoes some of the changes, and returns those; {@link #syncAll} must follow. */
+  List<MetadataChange> undo(LossChoices choices) throws IOException;
+}
