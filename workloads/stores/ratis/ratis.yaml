@@ -1,0 +1,13 @@
+# Apache Ratis: a map as its state machine, with linearizable reads.
+name: Ratis
+build: .
+command: java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "lib:lib/*" RatisServer {id} {address} {client} {peer} {data} {members}
+ports: [client, peer]
+member: "{id}={address}:{peer}"
+start: {within: 90s}
+takeover: 10s
+ready: {http: "GET http://{address}:{client}/read/0"}
+leads: {http: "GET http://{address}:{client}/leads", ok: {status: 200, has: "true"}}
+read: {http: "GET http://{address}:{client}/read/{key}"}
+write: {http: "PUT http://{address}:{client}/write/{key}/{value}", fail: {status: 200, has: "false"}}
+cas: {http: "PUT http://{address}:{client}/cas/{key}/{old}/{new}", fail: {status: 200, has: "false"}}
