@@ -186,8 +186,8 @@ final class ProcessNode implements ServerNode {
   }
 
   @Override
-  public void resume() throws FaultNotInjected {
-    if (state() == State.PAUSED) {
+  public synchronized void resume() throws FaultNotInjected {
+    if (current != null && current.program().mayBeStopped()) {
       signal("CONT", State.RUNNING);
     }
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,14 @@ public final class ProcessTree {
   private volatile List<Long> recent = List.of();
   private volatile long recentUntil;
 
-  private ProcessTree(Process process) {
+  private final Path proc;
+  private volatile boolean wasSentStop;
+
+  /**
+   * @param proc where Linux has /proc
+   */
+  ProcessTree(Process process, Path proc) {
+    this.proc = proc;
     this.process = process;
   }
 
@@ -65,7 +73,8 @@ public final class ProcessTree {
             : Redirect.PIPE;
     try {
       return new ProcessTree(
-          ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)));
+          ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)),
+          Path.of("/proc"));
     } catch (IOException e) {
       throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
     }
@@ -117,6 +126,7 @@ public final class ProcessTree {
    */
   void signal(String name) throws FaultNotInjected {
     signal(name, List.of(process.toHandle()));
+    wasSentStop = name.equals("STOP");
     List<ProcessHandle> descendants = process.descendants().toList();
     if (!descendants.isEmpty()) {
       signal(name, descendants);
@@ -168,10 +178,24 @@ public final class ProcessTree {
     return isStopped() ? Node.State.PAUSED : Node.State.RUNNING;
   }
 
+  /** Whether it needs SIGCONT, even if the system does not show that it has stopped. */
+  boolean mayBeStopped() {
+    return process.isAlive() && (wasSentStop || isStopped());
+  }
+
   private boolean isStopped() {
+    String pid = String.valueOf(process.pid());
+    if (!Files.exists(proc.resolve("self/stat"))) {
+      // The state is polled all the time, and starting ps is too slow for that.
+      return wasSentStop
+          && LocalProgram.of("ps", "-o", "state=", "-p", pid)
+              .run(KILL_LIMIT)
+              .output()
+              .strip()
+              .startsWith("T");
+    }
     try {
-      Path stat = Path.of("/proc", String.valueOf(process.pid()), "stat");
-      String line = Files.isReadable(stat) ? Files.readString(stat) : "";
+      String line = Files.readString(proc.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
       // The program's name comes first, in parentheses, and may contain anything.
       return line.startsWith(" T", line.lastIndexOf(')') + 1);
     } catch (IOException e) {

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import minos.cluster.Node;
 import minos.local.LocalProgram;
+import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -87,5 +91,21 @@ class ProcessTreeTest {
     IOException failure =
         assertThrows(IOException.class, () -> ProcessTree.start(command, output, "n1", false));
     return String.valueOf(failure.getMessage());
+  }
+
+  @Test
+  void is_seen_to_be_paused_on_a_system_without_proc() throws Exception {
+    assumeTrue(LocalProgram.find("ps").isPresent());
+    ProcessTree program = new ProcessTree(LocalProgram.of("sleep", "60").start(), folder);
+    try {
+      program.signal("STOP");
+      assertTrue(program.mayBeStopped());
+      assertTrue(Polling.until(Duration.ofSeconds(30), () -> program.state() == Node.State.PAUSED));
+
+      program.signal("CONT");
+      assertEquals(Node.State.RUNNING, program.state());
+    } finally {
+      program.kill();
+    }
   }
 }
