@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,6 +65,9 @@ public interface SystemCalls {
    * @return empty if none came within a few seconds
    */
   Optional<Hit> strike(CallPoint wanted) throws FaultNotInjected;
+
+  /** The kinds of calls that the node made while the last {@link #strike} waited, sorted. */
+  List<String> seenKinds();
 
   /** Lets a held thread go on. */
   void release();

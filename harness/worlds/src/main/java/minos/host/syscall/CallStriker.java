@@ -1,6 +1,7 @@
 package minos.host.syscall;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ public final class CallStriker implements SystemCalls {
   private final Supervisor supervisor;
   private final PowerLoss powerLoss;
   private volatile Optional<CallTrap> holding = Optional.empty();
+  private volatile List<String> seenKinds = List.of();
 
   /** Kills the server and takes away what it has not synced, without waiting for its threads. */
   public interface PowerLoss {
@@ -45,6 +47,7 @@ public final class CallStriker implements SystemCalls {
     Object unused = CompletableFuture.anyOf(start, trap.sprung).join();
     await(trap.sprung, CALL_LIMIT);
     supervisor.removeUnlessSprung(trap);
+    seenKinds = List.copyOf(trap.seenKinds);
     if (!trap.sprung.isDone()) {
       return Optional.empty();
     }
@@ -89,6 +92,11 @@ public final class CallStriker implements SystemCalls {
             .thenApply(any -> true)
             .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
             .join();
+  }
+
+  @Override
+  public List<String> seenKinds() {
+    return seenKinds;
   }
 
   @Override

@@ -1,8 +1,10 @@
 package minos.host.syscall;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 import minos.time.RealTime;
@@ -14,6 +16,9 @@ final class CallTrap {
 
   /** Completes when that thread is held: at the call, or at its next one after it. */
   final CompletableFuture<Boolean> held = new CompletableFuture<>();
+
+  /** The kinds of calls that came while it was set; read without the lock. */
+  final Set<String> seenKinds = new ConcurrentSkipListSet<>();
 
   private final CallPoint wanted;
   private final CallKinds kinds;
@@ -35,6 +40,7 @@ final class CallTrap {
    * @param proceed lets the call take place
    */
   boolean holds(int caller, Optional<String> kind, String file, Runnable proceed) {
+    kind.ifPresent(seenKinds::add);
     if (!sprung.isDone() && kind.filter(this::takes).isPresent()) {
       thread = caller;
       CallPoint point = wanted.at(kind.get());

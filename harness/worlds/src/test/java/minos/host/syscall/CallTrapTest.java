@@ -1,0 +1,29 @@
+package minos.host.syscall;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.Optional;
+import minos.cluster.CallPoint;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A fault that waits for a call")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class CallTrapTest {
+  @Test
+  void remembers_the_other_calls_so_that_a_wrong_pattern_can_be_corrected() {
+    CallTrap trap =
+        new CallTrap(
+            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, false), new CallKinds(""));
+
+    for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
+      assertFalse(trap.holds(1, Optional.of(kind), "wal", () -> {}));
+    }
+
+    assertEquals(List.of("fsync wal after write", "write wal"), List.copyOf(trap.seenKinds));
+  }
+}
