@@ -19,12 +19,13 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     if (!(change instanceof NodeChange.AtCall(CallPoint wanted))) {
       throw change.refusal();
     }
+    SystemCalls calls = calls(node);
     SystemCalls.Hit hit =
-        calls(node)
+        calls
             .strike(wanted)
             .orElseThrow(() ->
                 new FaultNotApplicableException(
-                    node.name() + " made no such call on a file in its data folder"));
+                    node.name() + " " + whyMissed(wanted, calls.seenKinds())));
     Node.State state = node.state();
     if (wanted.then() != CallPoint.Then.GO_ON && !state.isGone()) {
       throw new FaultNotInjected(node.name() + " is " + state + " after its kill");
@@ -41,6 +42,16 @@ final class CallPointInjector implements SingleNodeFaultInjector {
         new NodeChange.AtCall(hit.point()),
         evidence,
         hasSpared ? FaultExposure.harmless(evidence.getLast()) : FaultExposure.FULL);
+  }
+
+  private static String whyMissed(CallPoint wanted, List<String> seen) {
+    if (seen.isEmpty()) {
+      return "made no call on a file in its data folder while the fault waited";
+    }
+    String kinds = "'" + String.join("', '", seen) + "'";
+    return wanted.kind().startsWith(CallPoint.ANY)
+        ? "made too few calls while the fault waited: " + kinds
+        : "made no call '%s' while the fault waited, only %s".formatted(wanted.kind(), kinds);
   }
 
   @Override
