@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -121,13 +120,28 @@ final class FaultScriptJson {
     return array
         .valueStream()
         .flatMap(fault ->
-            fault
-                .propertyStream()
-                .map(Map.Entry::getKey)
-                .filter(key -> !key.equals(AFTER) || trigger(fault).isEmpty()))
-        .filter(key -> !KEYS.contains(key) && !RECORDED.contains(key))
+            fault.propertyStream().flatMap(field -> ifIgnored(field.getKey(), fault).stream()))
         .distinct()
         .toList();
+  }
+
+  /** The key, with the reason if it is a known one; empty if it has an effect. */
+  private static Optional<String> ifIgnored(String key, JsonNode fault) {
+    JsonNode value = fault.path(key);
+    if (key.equals(END) && !value.isNumber() && !value.isNull()) {
+      return Optional.of(END + " (not a number)");
+    }
+    if (key.equals(LEADER) && !value.isTextual() && !value.isNull()) {
+      return Optional.of(LEADER + " (not the name of a node)");
+    }
+    if (key.equals(AFTER) || key.equals(WAITED)) {
+      return Optional.of(key + " ('after' names no event)").filter(any -> trigger(fault).isEmpty());
+    }
+    return isKeyOfFault(key) ? Optional.empty() : Optional.of(key);
+  }
+
+  static boolean isKeyOfFault(String key) {
+    return KEYS.contains(key) || RECORDED.contains(key) || key.equals(AFTER);
   }
 
   /** Runs of 0.3.0 have recorded a partition without links with the value <code>{}</code>. */

@@ -6,8 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
@@ -54,9 +57,28 @@ public final class FaultsJson {
         });
   }
 
-  /** The keys in a script that Minos does not know. */
+  /** The keys in a script or scenario that have no effect. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
-    return read(file, FaultScriptJson::ignoredKeys);
+    return RunFolder.readJson(file, StoredJsonFormat.FAULTS, ": ", FaultsJson::ignoredKeys);
+  }
+
+  private static List<String> ignoredKeys(JsonNode root) {
+    boolean isScenario = root.has("test") && root.has("runs");
+    Set<String> known = isScenario ? Set.of("about", "failed", "runs", "test") : Set.of(FAULTS);
+    JsonNode header = StoredJsonFormat.FAULTS.newObject();
+    Stream<String> outside =
+        root.propertyStream()
+            .map(Map.Entry::getKey)
+            .filter(key -> !known.contains(key) && !header.has(key))
+            .map(key ->
+                FaultScriptJson.isKeyOfFault(key) ? key + " (it belongs inside a fault)" : key);
+    JsonNode faults = isScenario ? root.at("/test/script") : root.path(FAULTS);
+    return Stream.concat(outside, FaultScriptJson.ignoredKeys(faults).stream()).distinct().toList();
+  }
+
+  /** Whether a run has written this file. */
+  public static boolean isRecorded(Path file) throws FileAccessException {
+    return read(file, FaultsJson::isRecorded);
   }
 
   /**

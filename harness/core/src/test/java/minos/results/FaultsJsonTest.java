@@ -169,4 +169,20 @@ class FaultsJsonTest {
   private Path written(String text) throws IOException {
     return Files.writeString(folder.resolve("faults.json"), text);
   }
+
+  @Test
+  void names_keys_that_are_misplaced_or_have_an_unusable_value() throws Exception {
+    Path file =
+        written(
+            """
+            {"schemaVersion": 1, "leader": "n3", "repeat": true,
+             "faults": [{"fault": "kill-n3", "askedNanos": 2, "healedNanos": "4s"}]}
+            """);
+
+    assertEquals(
+        List.of("leader (it belongs inside a fault)", "repeat", "healedNanos (not a number)"),
+        FaultsJson.ignoredKeys(file));
+    assertEquals(1, FaultsJson.read(file, NODES).entries().size());
+    assertEquals(List.of(), FaultsJson.ignoredKeys(written(FaultsJson.of(List.of()))));
+  }
 }

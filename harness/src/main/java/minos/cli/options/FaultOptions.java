@@ -4,6 +4,7 @@ import static minos.run.RunOptions.FAULTS;
 import static minos.run.RunOptions.FAULT_SCRIPT;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,6 +112,20 @@ public final class FaultOptions {
     }
   }
 
+  /** How long a run lasts without {@code --time}; a fault script may need more than is usual. */
+  static Duration time(RunDescription options, Optional<FaultScript> script, Duration usual)
+      throws BadArguments {
+    try {
+      boolean isWritten =
+          script.isPresent()
+              && options.has(FAULT_SCRIPT)
+              && !FaultsJson.isRecorded(options.get(FAULT_SCRIPT));
+      return script.map(it -> isWritten ? it.timeAsWritten(usual) : it.time(usual)).orElse(usual);
+    } catch (FileAccessException e) {
+      throw new BadArguments("--fault-script: " + e.getMessage());
+    }
+  }
+
   /** A warning about keys in the fault script that have no effect. */
   public static Optional<String> ignoredKeys(RunDescription options) throws FileAccessException {
     List<String> keys =
@@ -118,7 +133,7 @@ public final class FaultOptions {
     return keys.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "warning: %s: ignoring the unknown keys %s"
+            "warning: %s: ignoring the keys %s"
                 .formatted(options.get(FAULT_SCRIPT), String.join(", ", keys)));
   }
 }

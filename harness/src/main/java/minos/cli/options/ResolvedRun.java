@@ -172,12 +172,8 @@ public record ResolvedRun(
             .on(HostsOption.of(options, world, nodes));
     Isolation promised =
         system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);
-    // A fault script may need more than the default time.
     Duration time =
-        options
-            .find(TIME)
-            .or(() -> selection.script().map(script -> script.time(test.time())))
-            .orElse(test.time());
+        options.find(TIME).orElse(FaultOptions.time(options, selection.script(), test.time()));
     Test whole =
         test.with(deployment)
             .with(test.clients().promising(promised))

@@ -192,14 +192,23 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return FaultScriptConflicts.first(inOrder());
   }
 
-  /** How long a run with this script lasts: the usual time, or more if the faults need more. */
+  /** How long a run with recorded faults lasts: the usual time, or more if they need more. */
   public Duration time(Duration usual) {
+    return time(usual, HEALING);
+  }
+
+  /** The same for a script that a user wrote, whose faults must last as long as it says. */
+  public Duration timeAsWritten(Duration usual) {
+    return time(usual, Duration.ZERO);
+  }
+
+  private Duration time(Duration usual, Duration healing) {
     boolean fits =
         repeats
             || entries.stream()
                 .allMatch(entry ->
                     entry.begin() < usual.toNanos()
-                        && entry.end().orElse(0) <= usual.plus(HEALING).toNanos());
+                        && entry.end().orElse(0) <= usual.plus(healing).toNanos());
     long last =
         entries.stream()
             .flatMapToLong(

@@ -114,6 +114,7 @@ final class FaultScriptDeviations {
     return first.begin() < ended
         ? "earlier faults took too long"
         : "the load ended at %s; use --time %s"
-            .formatted(seconds(ended), Durations.label(script.time(Duration.ofNanos(ended))));
+            .formatted(
+                seconds(ended), Durations.label(script.timeAsWritten(Duration.ofNanos(ended))));
   }
 }
