@@ -1,7 +1,7 @@
 package minos.check.aggregate;
 
-import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import minos.check.proof.Reason;
 import minos.model.Counter;
 
@@ -14,20 +14,14 @@ import minos.model.Counter;
 final class EventualCounterCheck {
   private static final List<String> KNOWN = List.of("add", "read", FinalReads.READ_ALL);
 
-  /** A larger addition of unknown outcome counts as an addition of this size. */
-  private static final long SPAN_MAX = 1 << 22;
-
   private final ObjectHistory part;
   private final CheckFindings tally;
   private long certain;
   private long most;
   private long least;
 
-  /** Sum of the negative additions of unknown outcome. */
-  private long doubtfulLeast;
-
-  /** Bit n is set if some additions of unknown outcome sum up to n more than the least sum. */
-  private BigInteger doubtful = BigInteger.ONE;
+  /** The additions of unknown outcome. */
+  private final SubsetSums doubtful = new SubsetSums();
 
   private EventualCounterCheck(ObjectHistory part) {
     this.part = part;
@@ -63,9 +57,7 @@ final class EventualCounterCheck {
     if (part.isOk(operation)) {
       certain = Math.addExact(certain, change);
     } else {
-      doubtfulLeast += Math.min(0, change);
-      int steps = Math.toIntExact(Math.min(SPAN_MAX, Math.abs(change)));
-      doubtful = doubtful.or(doubtful.shiftLeft(steps));
+      doubtful.add(change);
     }
   }
 
@@ -96,8 +88,10 @@ final class EventualCounterCheck {
     }
     for (FinalReads.Held held : last) {
       long found = CounterCheck.count(part, held.read(), held.value());
-      long above = found - certain - doubtfulLeast;
-      if (above < 0 || above >= doubtful.bitLength() || !doubtful.testBit((int) above)) {
+      Optional<Boolean> isPossible = doubtful.contains(Math.subtractExact(found, certain));
+      if (isPossible.isEmpty()) {
+        tally.unsure("Not checked: too many large additions have an unknown outcome.");
+      } else if (!isPossible.get()) {
         tally.wrong(
             Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
                 .formatted(held.node(), found, certain, inDoubt()),
@@ -107,9 +101,9 @@ final class EventualCounterCheck {
   }
 
   private String inDoubt() {
-    return doubtful.equals(BigInteger.ONE)
+    return doubtful.least() == doubtful.most()
         ? ""
         : ", and with those of unknown outcome to between %,d and %,d"
-            .formatted(certain + doubtfulLeast, certain + doubtfulLeast + doubtful.bitLength() - 1);
+            .formatted(certain + doubtful.least(), certain + doubtful.most());
   }
 }

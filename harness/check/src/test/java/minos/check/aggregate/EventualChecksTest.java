@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -182,6 +185,40 @@ class EventualChecksTest {
         "n1 has 10 in the end, but the acknowledged additions sum up to 9, and with those of"
             + " unknown outcome to between 8 and 13.",
         verdict.reasons().getFirst());
+  }
+
+  @Test
+  void allow_exactly_the_sums_of_unknown_additions_of_any_size() {
+    SplittableRandom random = new SplittableRandom(1);
+    long[] sizes = {1, 3, -2, 5_000_000, -5_000_001, 1L << 40};
+    for (int round = 0; round < 50; round++) {
+      long[] unknown = random.ints(4, 0, sizes.length).mapToLong(i -> sizes[i]).toArray();
+      List<Long> sums = new ArrayList<>(List.of(0L));
+      for (long added : unknown) {
+        List.copyOf(sums).forEach(sum -> sums.add(sum + added));
+      }
+      long found = sums.get(random.nextInt(sums.size())) + random.nextInt(2);
+
+      assertEquals(
+          sums.contains(found) ? Validity.VALID : Validity.INVALID, counter(unknown, found));
+    }
+  }
+
+  @Test
+  void do_not_decide_among_too_many_large_sums() {
+    long[] unknown = LongStream.range(30, 50).map(bit -> 1L << bit).toArray();
+
+    assertEquals(Validity.UNKNOWN, counter(unknown, 1L << 49));
+    assertEquals(Validity.INVALID, counter(unknown, 1L << 50));
+  }
+
+  private static Validity counter(long[] unknown, long found) {
+    StringBuilder events = new StringBuilder("0 add 1; 0 ok; ");
+    for (int i = 0; i < unknown.length; i++) {
+      events.append("%1$d add %2$d; %1$d info; ".formatted(i + 1, unknown[i]));
+    }
+    return check("eventual-counter", events + "0 read-all; 0 ok {\"n1\":" + (found + 1) + "}")
+        .validity();
   }
 
   private static Verdict check(String name, String events) {
