@@ -47,8 +47,13 @@ runs:
           curl -fsSL "$MINOS_URL" | tar xz -C "$RUNNER_TEMP/minos" --strip-components=1
           echo "$RUNNER_TEMP/minos/bin" >> "$GITHUB_PATH"
         else
-          jdk25=JAVA_HOME_25_$RUNNER_ARCH jdk21=JAVA_HOME_21_$RUNNER_ARCH
-          echo "MINOS_JAVA_HOME=${!jdk25:-${!jdk21:-$JAVA_HOME}}" >> "$GITHUB_ENV"
+          # The suffix is X64 also on Ubuntu for arm64, and arm64 on macOS. Without any, the launcher searches.
+          for jdk in JAVA_HOME_{25,21}_{"$RUNNER_ARCH",arm64,X64}; do
+            if [ -n "${!jdk:-}" ]; then
+              echo "MINOS_JAVA_HOME=${!jdk}" >> "$GITHUB_ENV"
+              break
+            fi
+          done
           echo "$MINOS_SOURCE" >> "$GITHUB_PATH"
         fi
     - name: Test the store

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** As far as can be told without the CI systems: their keys, what refers to what, and syntax. */
 @DisplayName("The files for CI systems in docs/ci")
@@ -209,16 +209,25 @@ class CiFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"X64", "ARM64"})
+  @CsvSource({
+    "X64, X64, /jdk-21",
+    "ARM64, X64, /jdk-21",
+    "ARM64, arm64, /jdk-21",
+    "ARM64, ARM64, /jdk-21",
+    "ARM64, X64, ''"
+  })
   void have_an_action_that_builds_with_the_JDK_of_the_architecture(
-      String architecture, @TempDir Path folder) throws Exception {
+      String architecture, String suffix, String jdk, @TempDir Path folder) throws Exception {
     JsonNode action = new YAMLMapper().readTree(Path.of("..", "action.yml").toFile());
-    Path environment = folder.resolve("environment");
+    Path environment = Files.createFile(folder.resolve("environment"));
     Map<String, String> variables = new HashMap<>();
     variables.put("RUNNER_ARCH", architecture);
     variables.put("JAVA_HOME", "/jdk-17");
-    variables.put("JAVA_HOME_21_" + architecture, "/jdk-21");
-    variables.put("JAVA_HOME_25_" + architecture, "");
+    for (String inherited : List.of("X64", "ARM64", "arm64")) {
+      variables.put("JAVA_HOME_21_" + inherited, "");
+      variables.put("JAVA_HOME_25_" + inherited, "");
+    }
+    variables.put("JAVA_HOME_21_" + suffix, jdk);
     variables.put("MINOS_URL", "");
     variables.put("GITHUB_ENV", environment.toString());
     variables.put("GITHUB_PATH", folder.resolve("path").toString());
@@ -226,7 +235,7 @@ class CiFilesTest {
     CiMachine.Result result = CiMachine.in(folder).run(run(action.at("/runs/steps/1")), variables);
 
     assertEquals(0, result.code(), result::output);
-    assertEquals("MINOS_JAVA_HOME=/jdk-21\n", Files.readString(environment));
+    assertEquals(jdk.isEmpty() ? "" : "MINOS_JAVA_HOME=/jdk-21\n", Files.readString(environment));
   }
 
   @Test
