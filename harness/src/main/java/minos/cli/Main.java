@@ -47,20 +47,28 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    int code = ExitCode.FAILED;
+    try {
+      code = executeStandalone(args);
+    } catch (LinkageError e) {
+      System.err.println("minos: cannot load its classes; install Minos again: " + e);
+    } finally {
+      // An error that left this method would end Java with 1, which means a violation.
+      exit(code);
+    }
+  }
+
+  private static int executeStandalone(String[] args) {
     // By name, so that commands that log nothing do not load SLF4J.
     System.getProperties().putIfAbsent("slf4j.provider", "minos.log.LibraryLogProvider");
     System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
     StandaloneProcess.declare();
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
-    int code = ExitCode.FAILED;
     try {
-      code = output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
+      return output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
     } catch (LinkageError e) {
-      code = failed(console, e);
-    } finally {
-      // An error that left this method would end Java with 1, which means a violation.
-      exit(code);
+      return failed(console, e);
     }
   }
 

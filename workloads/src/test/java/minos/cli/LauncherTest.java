@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code minos}, in a home of its own, before a JDK and a Maven that only say so. */
 @DisplayName("The launcher")
@@ -295,6 +298,47 @@ class LauncherTest {
     assertTrue(byName.contains("-Dminos.command=minos "), byName);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void leaves_the_collector_to_a_user_who_names_one(String variable) throws Exception {
+    String minos = unpack().resolve("bin/minos").toString();
+    for (ProcessBuilder command : List.of(command("", minos), command("", minos, "--help"))) {
+      command.environment().put(variable, "-Xmx1g -XX:+UseG1GC");
+
+      String said = said(command.start());
+
+      assertTrue(said.startsWith("java") && !said.contains("GC "), said);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-Xunknown", "-Xmx1k"})
+  void exits_with_255_if_Java_refuses_the_jar_or_an_option(String option) throws Exception {
+    ProcessBuilder command = command(".", unpack().resolve("bin/minos").toString());
+    command.environment().put("MINOS_JAVA_HOME", System.getProperty("java.home"));
+    command.environment().put("JAVA_TOOL_OPTIONS", option);
+
+    Process minos = command.start();
+
+    assertTrue(said(minos).contains("minos: Java cannot start"));
+    assertEquals(255, minos.waitFor());
+  }
+
+  @Test
+  void tries_the_start_only_if_something_is_unusual() throws Exception {
+    Path program = unpack();
+    String minos = program.resolve("bin/minos").toString();
+    write("opt/minos/lib/library.jar", "");
+    Files.write(program.resolve("minos-21.jsa"), HexFormat.of().parseHex("a8ab0bf0"));
+    script("jdk/bin/java", "exit 1");
+
+    assertEquals(1, start("", minos).waitFor(), "a violation");
+    assertEquals(255, start("", "env", "_JAVA_OPTIONS=-Xmx1k", minos).waitFor());
+    assertEquals(255, start("", "sh", "-c", "ulimit -d 500000; " + minos).waitFor());
+    write("opt/minos/lib/library.jar", "damaged");
+    assertEquals(255, start("", minos).waitFor());
+  }
+
   private Path unpack() throws IOException {
     write("opt/minos/minos.jar", "");
     Path launcher = home.resolve("opt/minos/bin/minos");
@@ -323,6 +367,7 @@ class LauncherTest {
     List<String> words = new ArrayList<>(List.of(minos));
     words.add("run");
     ProcessBuilder command = new ProcessBuilder(words).directory(home.toFile());
+    command.environment().keySet().removeIf(name -> name.matches(".*JAVA.*_OPTIONS"));
     command.environment().put("MINOS_CP", classPath);
     command.environment().put("MINOS_JAVA_HOME", home.resolve("jdk").toString());
     command.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
