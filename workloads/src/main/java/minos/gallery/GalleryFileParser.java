@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import minos.cluster.KnownBug;
 import minos.gallery.fetch.StorePackages;
 import minos.text.ClosestMatch;
+import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlParser;
@@ -46,7 +47,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
    */
   static GalleryStore read(Path folder) throws IOException, MalformedYamlException {
     Path file = folder.resolve(FILE);
-    return read(file.toString(), Files.readString(file), folder);
+    return read(file.toString(), TextFiles.read(file), folder);
   }
 
   /**

@@ -21,6 +21,7 @@ import minos.gallery.fetch.StoreCache;
 import minos.store.DescribedStoreSystem;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
+import minos.text.TextFiles;
 import minos.time.Time;
 import minos.yaml.MalformedYamlException;
 
@@ -54,7 +55,7 @@ final class GallerySystem extends DescribedStoreSystem {
     try {
       return StoreDescriptionParser.reread(
           StoreDescriptionParser.read(file), new StoreChoices(variables, Map.of()));
-    } catch (MalformedYamlException | IOException e) {
+    } catch (MalformedYamlException | TextFiles.EncodingException | IOException e) {
       throw new IllegalStateException(
           file + " comes with Minos but cannot be read: " + e.getMessage(), e);
     }

@@ -27,6 +27,7 @@ import minos.history.read.HistoryReader;
 import minos.local.Folders;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
+import minos.text.TextFiles;
 
 /**
  * The folder of one run: {@code results/<test>/<time in UTC>/}. The history and logs grow during
@@ -168,12 +169,11 @@ public record RunFolder(Path path) {
       Path file, StoredJsonFormat format, String separator, Function<JsonNode, T> reader)
       throws FileAccessException {
     try {
-      // An editor may have saved a scenario or a script with a byte-order mark.
-      String text = Files.readString(file).replaceFirst("^\uFEFF", "");
+      String text = TextFiles.read(file);
       return reader.apply(format.read(file.toString(), text));
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
-    } catch (UnreadableJsonException e) {
+    } catch (UnreadableJsonException | TextFiles.EncodingException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       throw new FileAccessException(file + separator + e.getMessage());

@@ -8,6 +8,7 @@ import minos.cli.BadArguments;
 import minos.results.FileAccessException;
 import minos.suite.file.SuiteParser;
 import minos.text.BundledText;
+import minos.text.TextFiles;
 
 /**
  * The text of a suite: a user's file, or one that comes with Minos.
@@ -47,18 +48,22 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
                 Files.isDirectory(folder) ? folder : "those that come with Minos, such as smoke"));
   }
 
-  private static SuiteSource onDisk(Path file) throws FileAccessException {
+  private static SuiteSource onDisk(Path file) throws BadArguments, FileAccessException {
     return new SuiteSource(file.toString(), text(file), SuiteSource::neighbour);
   }
 
-  private static String text(Path file) throws FileAccessException {
-    return FileAccessException.readOrThrow(file, Files::readString);
+  private static String text(Path file) throws BadArguments, FileAccessException {
+    try {
+      return FileAccessException.readOrThrow(file, TextFiles::read);
+    } catch (TextFiles.EncodingException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
   }
 
   private static String neighbour(String file) throws IOException {
     try {
       return text(Path.of(file));
-    } catch (FileAccessException e) {
+    } catch (BadArguments | FileAccessException e) {
       throw new IOException(e.getMessage(), e);
     }
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.text.BundledText;
 import minos.text.ClosestMatch;
+import minos.text.TextFiles;
 
 /** Loads the 17 tests of the course, and configuration files of users. */
 final class CourseTestLoader {
@@ -63,7 +64,9 @@ final class CourseTestLoader {
       throw new BadArguments(ClosestMatch.unknownMessage("test of the course", asked, NAMES));
     }
     try {
-      return Files.readString(file);
+      return TextFiles.read(file);
+    } catch (TextFiles.EncodingException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new BadArguments(asked + ": cannot read this file: " + e);
     }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.text.ClosestMatch;
+import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
@@ -53,7 +54,7 @@ public record ComposeFile(
     // First, since it refuses files whose aliases multiply.
     YamlNode written =
         YamlParser.readWithAliases(
-            path.toString(), Files.readString(path), "a compose file needs 'services'");
+            path.toString(), TextFiles.read(path), "a compose file needs 'services'");
     String model;
     try {
       model =
@@ -91,7 +92,7 @@ public record ComposeFile(
         new ArrayList<>(
             override(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
     root.node("include").ifPresent(any -> needCompose.add("include"));
-    String text = Files.readString(path);
+    String text = TextFiles.read(path);
     Stream.of("!reset", "!override").filter(text::contains).forEach(needCompose::add);
     if (needCompose.isEmpty() && failure instanceof InstalledCompose.FileRefused) {
       needCompose.add("whatever Compose would make of it");

@@ -1,12 +1,12 @@
 package minos.store.compose;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import minos.text.TextFiles;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
@@ -29,7 +29,7 @@ final class EnvironmentFile {
    */
   static void readInto(Map<String, String> variables, Path file, Map<String, String> outer)
       throws IOException {
-    String text = Files.readString(file).replace("\r\n", "\n");
+    String text = TextFiles.read(file).replace("\r\n", "\n");
     Matcher entry = ENTRY.matcher(text);
     while (entry.find()) {
       Map<String, String> known = new HashMap<>(variables);
@@ -48,7 +48,7 @@ final class EnvironmentFile {
 
   /** Adds the variables of a file with {@code format: raw}, whose values stay as they are. */
   static void readRawInto(Map<String, String> variables, Path file) throws IOException {
-    for (String line : Files.readAllLines(file)) {
+    for (String line : TextFiles.read(file).lines().toList()) {
       String[] parts = line.stripLeading().split("=", 2);
       if (parts.length == 2 && !parts[0].startsWith("#")) {
         variables.put(parts[0], parts[1]);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.store.request.FileTemplate;
 import minos.store.request.Placeholders;
 import minos.store.request.TextTemplate;
+import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
@@ -54,7 +55,8 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
       if (Files.size(file) > BYTES_MAX) {
         throw part.error(target, "is made from '" + source + "', which has more than 1 MB");
       }
-      return checked(file.toString(), 1, Files.readString(file).replaceFirst("^\\x{FEFF}", ""));
+      return checked(file.toString(), 1, TextFiles.read(file));
+
     } catch (IOException e) {
       throw part.error(
           target,

@@ -1,7 +1,6 @@
 package minos.store.parse;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import minos.store.request.FileTemplate;
 import minos.store.request.Placeholders;
 import minos.store.request.StoreOperations;
 import minos.text.ClosestMatch;
+import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlParser;
@@ -68,7 +68,7 @@ public final class StoreDescriptionParser {
    */
   public static StoreDescription read(Path path) throws IOException {
     Path folder = Optional.ofNullable(path.toAbsolutePath().getParent()).orElse(path);
-    return read(path.toString(), Files.readString(path), folder, StoreChoices.NONE);
+    return read(path.toString(), TextFiles.read(path), folder, StoreChoices.NONE);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import minos.store.compose.ComposeService;
+import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 
 /**
@@ -51,7 +52,7 @@ public final class DescriptionDraft {
     try {
       compose =
           ComposeCluster.in(folder).filter(it -> it.isCluster() || !Files.isRegularFile(image));
-    } catch (MalformedYamlException e) {
+    } catch (MalformedYamlException | TextFiles.EncodingException e) {
       warn.accept("the compose file is not used: " + e.getMessage());
     }
     Optional<String> port = compose.flatMap(it -> it.ofClients().port());

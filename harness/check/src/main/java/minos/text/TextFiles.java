@@ -1,0 +1,52 @@
+package minos.text;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the text files that users write, as editors and shells save them. */
+public final class TextFiles {
+  private TextFiles() {}
+
+  /** A file is not in Unicode; the message names the file, the line and the remedy. */
+  public static final class EncodingException extends IllegalArgumentException {
+    private EncodingException(Path file, long line, Charset expected) {
+      super(file + ":" + line + ": not " + expected + "; save the file as UTF-8");
+    }
+  }
+
+  /**
+   * Reads UTF-8 or UTF-16, without the byte-order mark.
+   *
+   * @throws EncodingException for a code page, since a wrong guess would change commands and names
+   */
+  public static String read(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    Charset charset = charset(bytes);
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    boolean isMalformed =
+        charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+    String text = decoded.flip().toString();
+    if (isMalformed) {
+      throw new EncodingException(
+          file, 1 + text.chars().filter(each -> each == '\n').count(), charset);
+    }
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /** As in YAML: by the byte-order mark, or by the zero byte of a first character in ASCII. */
+  private static Charset charset(byte[] bytes) {
+    if (bytes.length < 2) {
+      return StandardCharsets.UTF_8;
+    }
+    char first = ByteBuffer.wrap(bytes).getChar();
+    if (first == 0xFEFF || bytes[0] == 0) {
+      return StandardCharsets.UTF_16BE;
+    }
+    return first == 0xFFFE || bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+  }
+}
