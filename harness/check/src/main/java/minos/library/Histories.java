@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import minos.history.History;
 import minos.history.Op;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
@@ -15,6 +16,8 @@ import minos.history.read.jepsen.JepsenRunFolder;
 import minos.history.read.operation.OperationHistoryBuilder;
 import minos.history.read.operation.OperationHistoryBuilder.Exchange;
 import minos.model.Call;
+import minos.model.Model;
+import minos.model.Models;
 
 /** Makes histories from calls in memory, and reads them from files. */
 public final class Histories {
@@ -28,6 +31,7 @@ public final class Histories {
    */
   public static History of(List<TimedCall> calls) {
     OperationHistoryBuilder history = new OperationHistoryBuilder();
+    history.keepProcesses();
     for (TimedCall timed : calls) {
       Call call = timed.call();
       Exchange said =
@@ -45,6 +49,17 @@ public final class Histories {
    * @throws IOException also if the file is malformed; the message names the line
    */
   public static History read(Path path, Consumer<String> warnings) throws IOException {
+    return read(path, FieldNames.USUAL, warnings);
+  }
+
+  /** The same for a given model. One of your own gets refusals and whole records, as recorded. */
+  public static History read(Path path, Model<?> model, Consumer<String> warnings)
+      throws IOException {
+    return read(path, FieldNames.USUAL.forOwnModel(!Models.isBuiltIn(model)), warnings);
+  }
+
+  private static History read(Path path, FieldNames names, Consumer<String> warnings)
+      throws IOException {
     Path file =
         !Files.isDirectory(path)
             ? path
@@ -54,7 +69,7 @@ public final class Histories {
                     new IOException(
                         path + " is no folder of a run of Jepsen; name the file of the history"));
     try {
-      LoadedHistory loaded = HistoryReader.load(file);
+      LoadedHistory loaded = HistoryReader.load(file, false, names);
       if (!loaded.columns().hasRealTime()) {
         throw new IOException(file + " has no order in real time; check it with minos check");
       }

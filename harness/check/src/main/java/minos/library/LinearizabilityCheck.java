@@ -49,7 +49,7 @@ public final class LinearizabilityCheck {
     ColumnsBuilder events = new ColumnsBuilder();
     history.ops().forEach(events::addOrThrow);
     // A model of the user decides for itself what a result of false means.
-    if (Models.all().stream().anyMatch(model.getClass()::isInstance)) {
+    if (Models.isBuiltIn(model)) {
       HistoryPostProcessor.failRefused(events, warning -> {});
     }
     Columns columns = events.columns();

@@ -1,6 +1,8 @@
 package minos.model;
 
+import minos.history.Op;
 import minos.history.Operation;
+import minos.history.RecordedProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,4 +22,19 @@ public record Call(String f, @Nullable Object argument, boolean known, @Nullable
         ? new Call(operation.f(), operation.invocation().value(), true, operation.result())
         : new Call(operation.f(), operation.invocation().value(), false, null);
   }
+
+  /** Converts an operation to the call that this model expects. */
+  public static Call forModel(Model<?> model, Operation operation) {
+    return of(operation).forModel(model, operation.invocation());
+  }
+
+  /** Adds the process of its invocation, if the model {@linkplain Model#needsProcess needs} it. */
+  public Call forModel(Model<?> model, Op invocation) {
+    return model.needsProcess()
+        ? new Call(f, new ByProcess(RecordedProcess.of(invocation), argument), known, result)
+        : this;
+  }
+
+  /** The argument of a call, with the process that made it. */
+  public record ByProcess(int process, @Nullable Object argument) {}
 }

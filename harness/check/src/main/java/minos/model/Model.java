@@ -51,6 +51,14 @@ public interface Model<S> {
    */
   Optional<S> step(S state, Call call);
 
+  /**
+   * Whether a step depends on who calls, as for a lock with an owner. If so, the argument of each
+   * call is a {@link Call.ByProcess}. That slows the search, which must tell equal calls apart.
+   */
+  default boolean needsProcess() {
+    return false;
+  }
+
   /** Formats the state briefly, such as {@code 3}, {@code nil} or {@code [1, 2]}. */
   default String describe(S state) {
     return String.valueOf(state);

@@ -31,6 +31,10 @@ public final class Models {
     return all(initial, nilReads).stream().filter(model -> model.name().equals(name)).findFirst();
   }
 
+  public static boolean isBuiltIn(Model<?> model) {
+    return all().stream().anyMatch(model.getClass()::isInstance);
+  }
+
   /** A description of each model, by its name. */
   public static Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();

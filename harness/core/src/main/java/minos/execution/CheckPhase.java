@@ -16,6 +16,7 @@ import minos.cluster.ObservedViolation;
 import minos.cluster.ServerLogFormat;
 import minos.fault.FaultRecord;
 import minos.history.History;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
@@ -27,6 +28,7 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.VerdictJson;
 import minos.results.logs.NodeLogs;
+import minos.run.RunChecker;
 import minos.run.TimedCheck;
 import minos.run.trust.RunVerdicts;
 
@@ -130,9 +132,10 @@ final class CheckPhase {
    */
   private CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
-    Checker checker = SecondOpinionChecker.of(request.run().checker(), request.knossos());
+    Checker own = request.run().checker();
+    Checker checker = SecondOpinionChecker.of(own, request.knossos());
     try {
-      History history = read(folder);
+      History history = read(folder, FieldNames.USUAL.forOwnModel(RunChecker.hasOwnModel(own)));
       TimedCheck.TimedVerdict timed = check.check(history, checker);
       Verdict verdict = live.map(one -> one.combinedWith(timed.verdict())).orElse(timed.verdict());
       return new CheckedHistory(history, verdict, timed.nanos());
@@ -146,10 +149,10 @@ final class CheckPhase {
     }
   }
 
-  private static History read(RunFolder folder)
+  private static History read(RunFolder folder, FieldNames names)
       throws FileAccessException, HistoryTooLongException {
     try {
-      return HistoryReader.read(folder.history());
+      return HistoryReader.read(folder.history(), names);
     } catch (HistoryTooLongException e) {
       throw e;
     } catch (IOException e) {

@@ -13,6 +13,7 @@ import minos.check.aggregate.AggregateChecks;
 import minos.check.linear.Linearizability;
 import minos.check.weaker.StaleReads;
 import minos.history.Columns;
+import minos.model.Models;
 import minos.text.ClosestMatch;
 
 /** Chooses the checker of a run: that of its workload, unless {@code --checks} names others. */
@@ -58,6 +59,12 @@ public final class RunChecker {
     List<Checker> checks =
         Stream.of(asked.get().split(Pattern.quote(AND), -1)).map(RunChecker::named).toList();
     return checks.size() == 1 ? checks.getFirst() : new All(asked.get(), checks);
+  }
+
+  /** Whether the checker of a run has a model of the user, which interprets all results itself. */
+  public static boolean hasOwnModel(Checker checker) {
+    Checker inner = checker instanceof StaleReads stale ? stale.linear() : checker;
+    return inner instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 
   private static Checker asPromised(Linearizability usual, WorkloadSettings settings) {

@@ -179,7 +179,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int check(List<CheckInput> targets, HistoryChecker checkers) throws BadArguments {
-    HistoryLoader histories = new HistoryLoader(lenient, fields.names());
+    HistoryLoader histories =
+        new HistoryLoader(lenient, fields.names().forOwnModel(checkers.options().hasOwnModel()));
     CheckResultPrinter printer = printer(targets.size() == 1);
     InputCheck each = new InputCheck(extensions, results, histories, checkers, witness, printer);
     List<Integer> codes = new ArrayList<>();

@@ -142,12 +142,18 @@ record InputCheck(
               + " has no history, since --runs keeps none for valid runs; reproduce it with "
               + info.repeatCommand(folder.path().toString()));
     }
-    LoadedHistory loaded = histories.load(folder.history());
+    Workload workload = extensions.workload(info.test());
+    Checker own = RunChecker.of(workload, info.test().workloadOptions());
+    boolean isOwnModel =
+        checkers.options().overridesRun()
+            ? checkers.options().hasOwnModel()
+            : RunChecker.hasOwnModel(own);
+    LoadedHistory loaded =
+        new HistoryLoader(histories.lenient(), histories.names().forOwnModel(isOwnModel))
+            .load(folder.history());
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
-    Workload workload = extensions.workload(info.test());
-    Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     CheckResult checkResult;
     if (checkers.options().overridesRun() || checkers.options().asksKnossos()) {

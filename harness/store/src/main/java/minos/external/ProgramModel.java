@@ -51,13 +51,24 @@ public final class ProgramModel implements ExternalModel<String> {
   }
 
   @Override
+  public boolean needsProcess() {
+    return true;
+  }
+
+  @Override
   public synchronized Optional<String> step(String state, Call call) {
+    // Operations that are tried out before a run have no process yet.
+    Call.ByProcess by =
+        call.argument() instanceof Call.ByProcess given
+            ? given
+            : new Call.ByProcess(0, call.argument());
     String request =
-        "{\"state\":%s,\"f\":%s,\"value\":%s%s}"
+        "{\"state\":%s,\"process\":%s,\"f\":%s,\"value\":%s%s}"
             .formatted(
                 state,
+                by.process(),
                 JsonLines.value(call.f()),
-                JsonLines.value(call.argument()),
+                JsonLines.value(by.argument()),
                 call.known() ? ",\"result\":" + JsonLines.value(call.result()) : "");
     if (remembered > REMEMBERED_CHARACTERS_MAX) {
       answers.clear();

@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.RecordedProcess;
 import minos.model.Call;
 import minos.model.Model;
 import minos.model.OneValue;
@@ -120,6 +121,11 @@ public final class CallsByObject {
     return new Call(columns.fAt(columns.f(op)), argument, known, result);
   }
 
+  /** The same, in the form that a model expects. */
+  public static Call call(Model<?> model, Columns columns, int op) {
+    return model.needsProcess() ? Call.forModel(model, columns.operation(op)) : call(columns, op);
+  }
+
   /**
    * Whether the call of an operation never changes the state.
    *
@@ -172,6 +178,7 @@ public final class CallsByObject {
   /** Assigns kinds to calls, and asks the model about each kind once. */
   private final class Kinds {
     private final DenseNumbering values = new DenseNumbering();
+    private final DenseNumbering valuesByProcess = new DenseNumbering();
     private final DenseNumbering numbers = new DenseNumbering();
     private final List<Call> kinds = new ArrayList<>();
     private final List<Boolean> assertsNothing = new ArrayList<>();
@@ -180,7 +187,7 @@ public final class CallsByObject {
     boolean assertsNothing(int op) {
       int kind = number(op);
       if (kind == kinds.size()) {
-        Call call = call(columns, op);
+        Call call = call(model, columns, op);
         assertsNothing.add(onlyReads(model, call, columns, op) && !call.known());
         kinds.add(call);
       }
@@ -191,6 +198,10 @@ public final class CallsByObject {
       boolean known = columns.isOk(op);
       long result = known ? columns.result(op) : 0;
       int value = values.of((long) columns.argument(op) << 32 | result);
+      if (model.needsProcess()) {
+        long process = RecordedProcess.of(columns.operation(op).invocation());
+        value = valuesByProcess.of(process << 32 | value);
+      }
       return numbers.of((long) value << 32 | 2L * columns.f(op) | (known ? 1 : 0));
     }
 

@@ -269,12 +269,15 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       }
       Op invocation = begun.remove(op.process());
       if (invocation != null && op.type() == Op.Type.OK) {
-        calls.add(new Call(op.f(), invocation.value(), true, op.value()));
+        calls.add(
+            new Call(op.f(), invocation.value(), true, op.value()).forModel(model, invocation));
       } else if (invocation != null && op.type() == Op.Type.INFO) {
         begun.put(op.process(), invocation);
       }
     }
-    begun.values().forEach(op -> calls.add(new Call(op.f(), op.value(), false, null)));
+    begun
+        .values()
+        .forEach(op -> calls.add(new Call(op.f(), op.value(), false, null).forModel(model, op)));
     return calls;
   }
 

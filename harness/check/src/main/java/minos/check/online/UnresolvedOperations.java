@@ -124,7 +124,7 @@ final class UnresolvedOperations {
     return invocation;
   }
 
-  private static Call call(Op invocation) {
-    return new Call(invocation.f(), invocation.value(), false, null);
+  private Call call(Op invocation) {
+    return new Call(invocation.f(), invocation.value(), false, null).forModel(model, invocation);
   }
 }

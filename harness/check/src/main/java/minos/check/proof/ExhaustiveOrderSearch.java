@@ -57,7 +57,7 @@ final class ExhaustiveOrderSearch<S> {
       long end = RealTimeOrder.ended(operations.get(i));
       ended[i] = end <= until ? end : RealTimeOrder.NEVER;
       wanted[i] = end < until;
-      calls.add(Call.of(operations.get(i)));
+      calls.add(Call.forModel(model, operations.get(i)));
     }
   }
 

@@ -59,10 +59,10 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private boolean canBeLeftOut(Operation operation, List<Operation> inside, long until) {
-    if (model.onlyReads(Call.of(operation))) {
+    if (model.onlyReads(Call.forModel(model, operation))) {
       return true;
     }
-    if (model instanceof Elements || model.access(Call.of(operation)).isPresent()) {
+    if (model instanceof Elements || model.access(Call.forModel(model, operation)).isPresent()) {
       return isNoSource(operation, inside, until);
     }
     return switch (model) {
@@ -111,7 +111,8 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     Optional<Touch> touch = touch(operation);
     return touch.isPresent()
         && inside.stream()
-            .filter(finder -> ended(finder) <= until || !model.onlyReads(Call.of(finder)))
+            .filter(
+                finder -> ended(finder) <= until || !model.onlyReads(Call.forModel(model, finder)))
             .allMatch(finder ->
                 touch(finder)
                     .map(found -> !mayBeSource(operation, touch.get(), finder, found))
@@ -138,7 +139,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private Optional<Touch> touch(Operation operation) {
-    Call call = Call.of(operation);
+    Call call = Call.forModel(model, operation);
     if (!(model instanceof Elements)) {
       return model.access(call).map(access -> new Touch("", access));
     }

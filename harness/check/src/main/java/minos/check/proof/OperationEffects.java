@@ -147,11 +147,11 @@ record OperationEffects(Model<?> model) {
   }
 
   private static <S> boolean isLegalAtFirst(Model<S> model, Operation finder) {
-    return model.step(model.initial(), Call.of(finder)).isPresent();
+    return model.step(model.initial(), Call.forModel(model, finder)).isPresent();
   }
 
   private Optional<Access> access(Operation operation) {
-    return model.access(Call.of(operation));
+    return model.access(Call.forModel(model, operation));
   }
 
   static List<?> read(Operation operation) {

@@ -33,7 +33,7 @@ public record WitnessCheck(Model<?> model, Columns columns) {
         return Optional.of(
             said(op) + " had returned before an earlier operation in the order began.");
       }
-      Optional<S> next = model.step(state, Call.of(columns.operation(op)));
+      Optional<S> next = model.step(state, Call.forModel(model, columns.operation(op)));
       if (next.isEmpty()) {
         return Optional.of(
             said(op) + " cannot return its result in state " + model.describe(state) + ".");

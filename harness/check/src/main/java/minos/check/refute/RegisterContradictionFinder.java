@@ -82,7 +82,10 @@ final class RegisterContradictionFinder {
 
   /** The value that the refused call found. */
   private @Nullable Object name() {
-    return model.access(Call.of(calls.operation(last))).map(Access::found).orElse(null);
+    return model
+        .access(Call.forModel(model, calls.operation(last)))
+        .map(Access::found)
+        .orElse(null);
   }
 
   private Optional<Certificate> takenTwice() {

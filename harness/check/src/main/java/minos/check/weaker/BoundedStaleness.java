@@ -69,7 +69,7 @@ public record BoundedStaleness(
     }
     try {
       IntPredicate isRead =
-          op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
+          op -> history.isOk(op) && model.onlyReads(CallsByObject.call(model, history, op));
       Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
       return withAllowance(name, allowance, linear.check(older, budget));
     } catch (IllegalArgumentException e) {

@@ -68,7 +68,7 @@ final class OperationsByProcess<S> {
   }
 
   private void ask(int operation) {
-    Call call = CallsByObject.call(columns, operation);
+    Call call = CallsByObject.call(model, columns, operation);
     onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
     kinds[operation] = kindOf.computeIfAbsent(call, fresh -> kindOf.size());

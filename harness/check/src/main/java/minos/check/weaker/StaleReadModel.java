@@ -45,6 +45,11 @@ record StaleReadModel<S>(Model<S> model, int versions) implements Model<List<S>>
   }
 
   @Override
+  public boolean needsProcess() {
+    return model.needsProcess();
+  }
+
+  @Override
   public boolean onlyReads(Call call) {
     return model.onlyReads(call);
   }

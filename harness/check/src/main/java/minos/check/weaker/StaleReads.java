@@ -35,7 +35,9 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
   public Verdict check(Columns history, Budget budget) {
     try {
       IntPredicate isRead =
-          op -> history.isOk(op) && linear.model().onlyReads(CallsByObject.call(history, op));
+          op ->
+              history.isOk(op)
+                  && linear.model().onlyReads(CallsByObject.call(linear.model(), history, op));
       Verdict states = checkStates(history, isRead, budget);
       return keepsSessions && states.validity() != Validity.INVALID
           ? new SessionOrder(history, isRead)

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param theirs for each {@link #PARTS part of an event}, type and operation, the recorder's name;
  *     those that are missing have their usual names, or similar ones
+ * @param isForOwnModel whether a model of the user interprets arguments and results, so that they
+ *     must stay as they were recorded
  */
-public record FieldNames(Map<String, String> theirs) {
+public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
   /** The usual names, which work for every file. */
-  public static final FieldNames USUAL = new FieldNames(Map.of());
+  public static final FieldNames USUAL = new FieldNames(Map.of(), false);
 
   /** The names of all parts of an event. */
   static final List<String> PARTS = CsvSyntax.COLUMNS;
@@ -114,7 +116,11 @@ public record FieldNames(Map<String, String> theirs) {
         throw new IllegalArgumentException(part + " occurs twice");
       }
     }
-    return new FieldNames(theirs);
+    return new FieldNames(theirs, false);
+  }
+
+  public FieldNames forOwnModel(boolean isOwn) {
+    return new FieldNames(theirs, isOwn);
   }
 
   /** Whether a name is the usual one of a part of an event. */

@@ -11,6 +11,7 @@ import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.IndependentTuples;
 import minos.history.Values;
+import minos.history.format.FieldNames;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 
@@ -32,13 +33,19 @@ public final class HistoryPostProcessor {
    *
    * @param notes receives what was converted, in words
    */
-  static Columns of(HistoryAssembler columns, InvalidInputHandler problems, List<String> notes) {
+  static Columns of(
+      HistoryAssembler columns,
+      InvalidInputHandler problems,
+      FieldNames names,
+      List<String> notes) {
     Columns recorded = asRecorded(columns, problems);
     MisplacedValues.find(columns.builder()).ifPresent(problems::warn);
     if (!columns.hasKeys() && IndependentTuples.takeApart(columns.builder())) {
       notes.add("values [key value] were split: one object for each key");
     }
-    failRefused(columns.builder(), problems::warn);
+    if (!names.isForOwnModel()) {
+      failRefused(columns.builder(), problems::warn);
+    }
     return recorded;
   }
 

@@ -67,7 +67,12 @@ public final class HistoryReader {
    * @throws HistoryTooLongException if it does not fit in memory
    */
   public static History read(Path file) throws IOException, MalformedHistoryException {
-    LoadedHistory loaded = load(file);
+    return read(file, FieldNames.USUAL);
+  }
+
+  public static History read(Path file, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    LoadedHistory loaded = load(file, false, names);
     try {
       return loaded.columns().history();
     } catch (OutOfMemoryError e) {
@@ -129,13 +134,14 @@ public final class HistoryReader {
       throws IOException, MalformedHistoryException {
     byte[] raw = peek(text, PEEK_BYTES);
     if (JsonLinesReader.beginsWithEvent(raw, names)) {
-      return loaded(JsonLinesReader.load(text, problems, names), problems, new ArrayList<>());
+      return loaded(
+          JsonLinesReader.load(text, problems, names), problems, names, new ArrayList<>());
     }
     if (DbcopBinaryReader.isFormat(raw)) {
-      return loaded(DbcopBinaryReader.load(text, problems), problems, List.of());
+      return loaded(DbcopBinaryReader.load(text, problems), problems, names, List.of());
     }
     if (CobraLogReader.isFormat(raw)) {
-      return loaded(CobraLogReader.load(text, problems), problems, List.of());
+      return loaded(CobraLogReader.load(text, problems), problems, names, List.of());
     }
     BufferedInputStream in =
         NewlineConverter.areReturns(raw)
@@ -144,12 +150,12 @@ public final class HistoryReader {
     byte[] begin = peek(in, PEEK_BYTES);
     List<String> notes = new ArrayList<>();
     if (SessionTextReader.isFormat(begin)) {
-      return loaded(SessionTextReader.load(in, problems), problems, notes);
+      return loaded(SessionTextReader.load(in, problems), problems, names, notes);
     }
     if (new String(begin, 0, Math.min(begin.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
         .stripLeading()
         .matches("(?is)<(!doctype )?html.*")) {
-      return loaded(JsonDocumentReader.page(in, problems, names), problems, notes);
+      return loaded(JsonDocumentReader.page(in, problems, names), problems, names, notes);
     }
     Optional<CsvHeader> table = CsvHeader.find(begin, names);
     HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin);
@@ -160,13 +166,16 @@ public final class HistoryReader {
           case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
           case CSV -> CsvHistoryReader.load(in, table.orElseThrow(), problems, names);
         };
-    return loaded(columns, problems, notes);
+    return loaded(columns, problems, names, notes);
   }
 
   private static LoadedHistory loaded(
-      HistoryAssembler columns, InvalidInputHandler problems, List<String> notes) {
+      HistoryAssembler columns,
+      InvalidInputHandler problems,
+      FieldNames names,
+      List<String> notes) {
     return new LoadedHistory(
-        HistoryPostProcessor.of(columns, problems, notes),
+        HistoryPostProcessor.of(columns, problems, names, notes),
         problems.warnings(),
         problems.skipped(),
         problems.omissions(),

@@ -181,6 +181,10 @@ public final class CheckOptions {
     }
   }
 
+  public boolean hasOwnModel() {
+    return modelJar != null || modelProgram != null;
+  }
+
   /** Whether the user asked for another check than the one that the run used. */
   public boolean overridesRun() {
     return model != null || consistency.isSet();
@@ -313,10 +317,7 @@ public final class CheckOptions {
    */
   private @Nullable Object initial(String of, Columns columns) {
     boolean empty =
-        initial == null
-            && modelJar == null
-            && modelProgram == null
-            && ModelInference.beginsWithEmptyText(of, columns);
+        initial == null && !hasOwnModel() && ModelInference.beginsWithEmptyText(of, columns);
     return empty ? "" : initial(of);
   }
 

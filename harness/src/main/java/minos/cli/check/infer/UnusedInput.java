@@ -13,6 +13,7 @@ import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
 import minos.history.Indices;
+import minos.history.RecordedProcess;
 import minos.history.Values;
 import minos.history.format.FieldNames;
 import minos.model.Models;
@@ -24,6 +25,7 @@ public final class UnusedInput {
   private static final Set<String> KNOWN =
       Set.of(
           FinalReads.MARK,
+          RecordedProcess.FIELD,
           KafkaCheck.REWINDS,
           KafkaCheck.REBALANCES,
           CausalRegisterCheck.LINK,

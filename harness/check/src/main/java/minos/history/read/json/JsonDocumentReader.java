@@ -96,7 +96,8 @@ public final class JsonDocumentReader {
                     "an HTML page without a history; only those of porcupine have one"));
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
     OperationHistoryBuilder records = new OperationHistoryBuilder();
-    OperationRecordParser fields = new OperationRecordParser(FieldNames.USUAL, records);
+    OperationRecordParser fields =
+        new OperationRecordParser(FieldNames.USUAL.forOwnModel(names.isForOwnModel()), records);
     try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
       json.nextToken();
       PorcupinePage.records(JsonOpParser.value(json), word -> names.operation(word).orElse(word))

@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import minos.history.JsonValueNormalizer;
 import minos.history.Op;
+import minos.history.RecordedProcess;
 import minos.history.read.event.HistoryAssembler;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class OperationHistoryBuilder {
   private static final long EARLIEST = END_OF_TIME - Long.MAX_VALUE;
 
   private final List<Recorded> operations = new ArrayList<>();
+  private boolean keepsProcesses;
 
   /**
    * What a client asked and what came of it.
@@ -82,6 +85,11 @@ public final class OperationHistoryBuilder {
    */
   public void add(int client, @Nullable Object key, Exchange said, long call, long end) {
     add(new Recorded(client, key, said, call, end, Map.of()));
+  }
+
+  /** Keeps the {@link RecordedProcess} of operations that get another one. */
+  public void keepProcesses() {
+    keepsProcesses = true;
   }
 
   int size() {
@@ -144,9 +152,18 @@ public final class OperationHistoryBuilder {
               operation.said().f(),
               operation.key(),
               event.ends() ? operation.said().result() : operation.said().argument(),
-              event.ends() ? Map.of() : operation.further()));
+              event.ends() ? Map.of() : further(operation, processes[event.operation()])));
     }
     return columns;
+  }
+
+  private Map<String, Object> further(Recorded operation, int process) {
+    if (!keepsProcesses || process == operation.process()) {
+      return operation.further();
+    }
+    Map<String, Object> further = new TreeMap<>(operation.further());
+    further.put(RecordedProcess.FIELD, (long) operation.process());
+    return further;
   }
 
   private Comparator<Event> order() {

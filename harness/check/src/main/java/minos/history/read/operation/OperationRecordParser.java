@@ -62,6 +62,9 @@ public final class OperationRecordParser {
   public OperationRecordParser(FieldNames names, OperationHistoryBuilder records) {
     this.names = names;
     this.records = records;
+    if (names.isForOwnModel()) {
+      records.keepProcesses();
+    }
   }
 
   /** Settles the outcomes that depend on other records, and reports how outputs were read. */
@@ -154,6 +157,7 @@ public final class OperationRecordParser {
     Map<String, @Nullable Object> beside = new TreeMap<>(further);
     beside.keySet().removeIf(name -> !RecordedOutput.isOutcome(name));
     further.keySet().removeIf(RecordedOutput::isOutcome);
+    boolean hasWholeInput = names.isForOwnModel() && hasFurtherFields(parts.get("input"), further);
     RecordedOutput output = RecordedOutput.of(parts.get("output"), beside);
     Object argument = argument(f, parts.get("value"), further);
     Object result =
@@ -179,6 +183,17 @@ public final class OperationRecordParser {
       firstError = errors++ == 0 ? output.error() : firstError;
       type = Op.Type.INFO;
     }
+    if (names.isForOwnModel()) {
+      if (parts.get("input") instanceof Map<?, ?> input) {
+        input.keySet().forEach(name -> further.remove(String.valueOf(name)));
+      }
+      output.further().keySet().forEach(further::remove);
+      return new Exchange(
+          f,
+          hasWholeInput ? parts.get("input") : argument,
+          wholeResult(parts, beside, result),
+          type);
+    }
     if (hasVersion) {
       Object found = Objects.requireNonNullElse(further.remove("version"), 0);
       return f.equals("put")
@@ -202,6 +217,36 @@ public final class OperationRecordParser {
       }
     }
     return new Exchange(f, argument, result, type);
+  }
+
+  private static boolean hasFurtherFields(
+      @Nullable Object input, Map<String, @Nullable Object> further) {
+    return input instanceof Map<?, ?> fields
+        && fields.keySet().stream().map(String::valueOf).anyMatch(further::containsKey);
+  }
+
+  /**
+   * The output as it was recorded, with a flag such as {@code ok} that stands beside it; only the
+   * value if that is all.
+   *
+   * @param plain the result for built-in models
+   */
+  private static @Nullable Object wholeResult(
+      Map<String, @Nullable Object> parts,
+      Map<String, @Nullable Object> beside,
+      @Nullable Object plain) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    if (!parts.containsKey("result") && parts.get("output") instanceof Map<?, ?> output) {
+      put(output, fields);
+    } else {
+      fields.put("value", plain);
+    }
+    beside.forEach((name, value) -> {
+      if (RecordedOutput.isFlag(name)) {
+        fields.putIfAbsent(name, value);
+      }
+    });
+    return fields.size() > 1 ? fields : fields.isEmpty() ? null : fields.values().iterator().next();
   }
 
   /** The argument; that of a compare-and-set may be in two fields. */

@@ -39,6 +39,10 @@ record RecordedOutput(
     return FLAGS.contains(name) || ERRORS.contains(name) || DOUBTS.contains(name);
   }
 
+  static boolean isFlag(String field) {
+    return FLAGS.contains(field.toLowerCase(Locale.ROOT));
+  }
+
   /**
    * Interprets an output.
    *
