@@ -9,12 +9,18 @@ import org.jspecify.annotations.Nullable;
  * Long}. Leave out a call that certainly had no effect.
  *
  * @param key the object, or null if there is only one; each object is checked separately
- * @param end means nothing if the outcome of the call is unknown
+ * @param end not after the start if the outcome is unknown, since such a call has no end
  */
 public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
   public TimedCall {
     if (client < 0) {
       throw new IllegalArgumentException("clients are numbered from 0, but one is " + client);
+    }
+    if (!call.known() && end > start) {
+      throw new IllegalArgumentException(
+          call.f()
+              + " has an unknown outcome and an end, but Minos lets such a call take effect at any"
+              + " later time; use TimedCall.unknown, or TimedCall.ok if it took effect by its end");
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import javax.tools.ToolProvider;
 import minos.check.Validity;
 import minos.history.History;
+import minos.model.Call;
 import minos.model.Model;
 import minos.model.Models;
 import minos.model.MultiRegister;
@@ -197,5 +198,12 @@ class LinearizabilityCheckTest {
 
   private static Validity validity(Model<?> model, TimedCall... calls) {
     return LinearizabilityCheck.of(model, Histories.of(List.of(calls))).verdict().validity();
+  }
+
+  @Test
+  void refuses_the_end_of_a_call_of_unknown_outcome_instead_of_ignoring_it() {
+    Call write = new Call("write", 7, false, null);
+
+    assertThrows(IllegalArgumentException.class, () -> new TimedCall(0, null, write, 0, 5));
   }
 }
