@@ -30,6 +30,7 @@ class ArchitectureTest {
     only("local").mayImport().check(code);
     only("json").mayImport().check(code);
     only("untested").mayImport().check(code);
+    only("outcome").mayImport("check", "history", "text").check(code);
     only("log").mayImport("time").check(code);
   }
 
@@ -331,7 +332,12 @@ class ArchitectureTest {
     ArchRule mayImport(String... others) {
       List<String> allowed =
           new ArrayList<>(
-              List.of("minos." + name + "..", "minos.json..", "minos.log..", "minos.untested.."));
+              List.of(
+                  "minos." + name + "..",
+                  "minos.json..",
+                  "minos.log..",
+                  "minos.untested..",
+                  "minos.outcome.."));
       for (String other : others) {
         allowed.add("minos." + other + "..");
       }

@@ -7,7 +7,7 @@ import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.time.RealTime;
 
 /**
@@ -22,14 +22,14 @@ public record ConsoleTestRun(Console console, boolean isRepeatable) {
   }
 
   /** Runs the test, writes its files, and prints the report. */
-  public RunOutcome execute(RunRequest request) throws FileAccessException, ClusterFailed {
-    RunOutcome outcome = executeWithoutReport(request);
-    report(outcome);
-    return outcome;
+  public FinishedRun execute(RunRequest request) throws FileAccessException, ClusterFailed {
+    FinishedRun finished = executeWithoutReport(request);
+    report(finished);
+    return finished;
   }
 
   /** Runs the test and shows its progress, but no report. */
-  public RunOutcome executeWithoutReport(RunRequest request)
+  public FinishedRun executeWithoutReport(RunRequest request)
       throws FileAccessException, ClusterFailed {
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunExecution run = new RunExecution(request, status);
@@ -43,8 +43,8 @@ public record ConsoleTestRun(Console console, boolean isRepeatable) {
   }
 
   /** Writes the report of a run to its folder, and prints it. */
-  public void report(RunOutcome outcome) throws FileAccessException {
-    RunReport report = RunReportWriter.write(outcome);
+  public void report(FinishedRun finished) throws FileAccessException {
+    RunReport report = RunReportWriter.write(finished);
     console.print(TerminalReport.of(report, console.paint(), console.columns(), isRepeatable));
   }
 

@@ -11,6 +11,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.LogLines;
 import minos.history.History;
+import minos.outcome.Outcome;
 import minos.report.run.SampleReports;
 import minos.results.RunFolder;
 import minos.results.logs.NodeLogs;
@@ -53,9 +54,11 @@ class LogLineCheckTest {
         "1.0 snapshot\n".repeat(30_000) + "2.0 failed\n" + "x".repeat(1_000) + " panic\n4.0 panic");
 
     Verdict verdict =
-        CHECK.extend(
-            Verdict.valid("run"),
-            NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
+        CHECK
+            .extend(
+                Outcome.EMPTY,
+                NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())))
+            .verdictOnRun();
 
     assertEquals(Validity.INVALID, verdict.validity());
     assertTrue(

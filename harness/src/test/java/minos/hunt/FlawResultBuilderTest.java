@@ -87,7 +87,7 @@ class FlawResultBuilderTest {
       tally.add(
           SET,
           seeded(deviations),
-          new Trial.Outcome(Map.of(), Optional.empty(), OptionalLong.of(deviations), 10, 1));
+          new Trial.Result(Map.of(), Optional.empty(), OptionalLong.of(deviations), 10, 1));
     }
 
     assertEquals(OptionalLong.of(2), tally.result().reached());
@@ -109,7 +109,7 @@ class FlawResultBuilderTest {
     tally.add(
         QUEUE,
         seeded(seed),
-        new Trial.Outcome(Map.of(), Optional.of(reason), OptionalLong.empty(), 10, 1));
+        new Trial.Result(Map.of(), Optional.of(reason), OptionalLong.empty(), 10, 1));
   }
 
   private void add(TrialConditions ground, long seed, Set<BugDetector> caughtBy) {
@@ -118,7 +118,7 @@ class FlawResultBuilderTest {
     tally.add(
         ground,
         seeded(seed),
-        new Trial.Outcome(seen, Optional.empty(), OptionalLong.empty(), 10, 1));
+        new Trial.Result(seen, Optional.empty(), OptionalLong.empty(), 10, 1));
   }
 
   private static minos.run.Test seeded(long seed) {

@@ -145,8 +145,9 @@ class ProgramWorkloadTest {
             + " {\"state\":null,\"process\":0,\"f\":\"read\",\"value\":null}: no such account`",
         "input(); print('hello') | wrote 'hello', which is not JSON; log to standard error",
         "input(); print('{}') | `wrote '{}', not {\"state\": ...} or \"impossible\"`",
-        "input(); input() | `did not answer {\"state\":null,\"process\":0,\"f\":\"read\",\"value\":null} within 5"
-            + " s; does it flush its output?`",
+        "input(); input() | `did not answer"
+            + " {\"state\":null,\"process\":0,\"f\":\"read\",\"value\":null} within 5 s; does it"
+            + " flush its output?`",
       })
   void says_what_is_wrong_with_a_model(String code, String expected) {
     ProgramModel model = new ProgramModel("own", python(code));

@@ -77,7 +77,8 @@ class LinearizabilityTestTest {
     Optional<FaultScript> script = Optional.of(new FaultScript("shrunk", List.of(cut), true));
     Files.writeString(
         Path.of(SCENARIO),
-        new Scenario(List.of(), test.with(test.faults().scripted(script)), 9, 10).toJson());
+        new Scenario(List.of(), test.with(test.faults().scripted(script)), 9, 10, Optional.empty())
+            .toJson());
 
     run("fixed", 1);
     String failure =

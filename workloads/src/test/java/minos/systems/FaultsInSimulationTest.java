@@ -157,7 +157,7 @@ class FaultsInSimulationTest {
             3,
             new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.empty()));
 
-    Verdict trust = RunTrustCheck.of(run.result());
+    Verdict trust = RunTrustCheck.of(run.result()).verdictOnRun();
     assertEquals(Validity.UNKNOWN, trust.validity());
     assertTrue(
         trust.reasons().toString().contains("disk-full was requested, but no known sequence"),

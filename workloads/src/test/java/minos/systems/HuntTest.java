@@ -137,7 +137,7 @@ class HuntTest {
     assertEquals(OptionalLong.empty(), withoutFaults().flawDeviations());
   }
 
-  private static Trial.Outcome withoutFaults(String... flaws) throws Exception {
+  private static Trial.Result withoutFaults(String... flaws) throws Exception {
     return new Trial(
             new minos.run.Test(
                 new Deployment("raft-kv", World.SIM, 3, List.of(flaws), ""),

@@ -86,7 +86,8 @@ class ScriptedFaultsTest {
           .filter(op -> op.extra().containsKey("evidence"))
           .forEach(op -> requireLinks(op, script));
       assertEquals(List.of(), wrong, "seed " + seed + " " + script);
-      assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).parts().getFirst());
+      assertEquals(
+          Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
       overlaps += overlapsOfOneFamily(script);
     }
     assertTrue(overlaps >= 3 * SCRIPTS, overlaps + " overlaps are too few to show anything");
@@ -113,7 +114,8 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n2 is RUNNING"), wrong::toString);
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).parts().getFirst());
+    assertEquals(
+        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
   }
 
   @Test
@@ -130,7 +132,8 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n3 is RUNNING"), wrong::toString);
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).parts().getFirst());
+    assertEquals(
+        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
   }
 
   private RunResult run(List<Entry> script, List<Op> history) throws ClusterFailed {

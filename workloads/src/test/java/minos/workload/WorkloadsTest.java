@@ -67,7 +67,9 @@ class WorkloadsTest {
       Run run = run(named(name), List.of(), seed);
 
       assertEquals(
-          Verdict.valid("run"), withoutParts(RunTrustCheck.of(run.result)), "seed " + seed);
+          Verdict.valid("run"),
+          withoutParts(RunTrustCheck.of(run.result).verdictOnRun()),
+          "seed " + seed);
       assertEquals(List.of(), run.verdict.reasons(), "seed " + seed);
       assertEquals(Validity.VALID, run.verdict.validity(), "seed " + seed);
       assertTrue(run.result.total().ok() > 300, () -> run.result.total().toString());

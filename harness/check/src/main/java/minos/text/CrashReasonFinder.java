@@ -13,6 +13,9 @@ public final class CrashReasonFinder {
   private static final int LAST_LINES = 3;
   private static final int LINE_MAX = 300;
 
+  /** A server that prints more than this after a stack trace has survived that error. */
+  private static final int LINES_AFTER_CRASH_MAX = 30;
+
   /** Matches lines with letters or digits, not single brackets or arrows. */
   private static final Predicate<String> WORDS = Pattern.compile("[\\p{L}\\p{N}]").asPredicate();
 
@@ -40,15 +43,32 @@ public final class CrashReasonFinder {
               "(?m)^((?:Uncaught )?\\w*Error\\b.*)(?:\\n.*){0,9}?(?:\\n[ \\t]+at .*){1,300}"),
           // Go: before the stacks of all goroutines
           Pattern.compile("(?m)^((?:panic|fatal error): .*)(?:\\n.*){0,20}?\\n+goroutine (?s:.*)"),
-          // Rust: the place in the first line, the reason in the second
-          Pattern.compile("(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n.+)?)"));
+          // Rust: the place in the first line, the reason in the second, and then the frames
+          Pattern.compile(
+              "(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n(?!stack backtrace|note:"
+                  + " ).+)?)(?:\\nstack backtrace:|\\n"
+                  + " +.*){0,300}"),
+          // Python, on a fatal signal
+          Pattern.compile("(?m)^(Fatal Python error: .*)(?s:.*)"),
+          // C and C++: a sanitizer, a failed assertion, an uncaught exception, a check of glibc
+          Pattern.compile("(?m)^==\\d+== ?(ERROR: \\w+Sanitizer: .*)(?s:.*)"),
+          Pattern.compile("(?m)^\\S+: \\S+:\\d+: (.*Assertion .* failed\\.)"),
+          Pattern.compile("(?m)^(terminate called .*(?:\\n +what\\(\\).*)?)"),
+          Pattern.compile(
+              "(?m)^((?:free|malloc|realloc)\\(\\): .*|double free .*|\\*{3} .* \\*{3}:"
+                  + " terminated)"));
 
   private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: (.*)");
 
   private CrashReasonFinder() {}
 
-  /** A crash in the output: the position where its report ends, and its reason. */
-  private record Crash(int end, String reason) {}
+  /**
+   * A crash in the output.
+   *
+   * @param report with its stack trace
+   * @param rest what was printed after it
+   */
+  public record Crash(String reason, String report, String rest) {}
 
   /**
    * Finds the reason of a crash in the output; otherwise returns its last lines, and the first line
@@ -56,15 +76,45 @@ public final class CrashReasonFinder {
    * output.
    */
   public static String in(String output) {
-    String text = output.replaceAll("\u001b\\[[\\d;]*m", "").replace("\r", "");
-    Optional<Crash> crash =
-        CRASHES.stream()
-            .flatMap(kind -> kind.matcher(text).results())
-            .map(found -> new Crash(found.end(), reason(found.group(), found.group(1))))
-            .reduce((one, other) -> other.end() >= one.end() ? other : one);
-    boolean isLast =
-        crash.isPresent() && text.substring(crash.get().end()).lines().noneMatch(REASON);
-    return isLast ? shortened(crash.get().reason()) : lastLines(text);
+    return last(output).map(Crash::reason).orElseGet(() -> lastLines(plain(output)));
+  }
+
+  /** The report of a crash with which the output ends. */
+  public static Optional<Crash> atEnd(String output) {
+    return last(output).filter(crash -> crash.rest().lines().count() <= LINES_AFTER_CRASH_MAX);
+  }
+
+  /** The last error among the last lines, or else the last line. */
+  public static Optional<String> lastMessage(String output) {
+    List<String> last =
+        plain(output).lines().filter(WORDS).toList().reversed().stream().limit(LAST_LINES).toList();
+    return Stream.concat(last.stream().filter(REASON), last.stream())
+        .findFirst()
+        .map(CrashReasonFinder::shortened);
+  }
+
+  private static Optional<Crash> last(String output) {
+    String text = plain(output);
+    return CRASHES.stream()
+        .flatMap(kind -> kind.matcher(text).results())
+        .reduce((one, other) -> other.end() >= one.end() ? other : one)
+        .map(found ->
+            new Crash(
+                shortened(reason(found.group(), found.group(1))),
+                found.group(),
+                text.substring(found.end())))
+        .filter(crash -> crash.rest().lines().noneMatch(REASON));
+  }
+
+  /**
+   * Without colours, and without the ends of very long lines, on which the patterns would take
+   * minutes.
+   */
+  private static String plain(String output) {
+    return output
+        .replaceAll("\u001b\\[[\\d;]*m", "")
+        .replace("\r", "")
+        .replaceAll("(?m)^(.{500}).+", "$1");
   }
 
   /** Adds the last cause, which Java prints below the stack trace. */

@@ -121,6 +121,11 @@ public interface Node {
    */
   default void followOutput(Consumer<String> listener) {}
 
+  /** The stacks of its threads; empty if they cannot be had. This may end the process. */
+  default String dumpStacks() throws FaultNotInjected {
+    return "";
+  }
+
   /** The last lines of its log. */
   default String lastWords() {
     return "";

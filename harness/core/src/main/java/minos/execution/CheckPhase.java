@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -13,7 +14,6 @@ import minos.check.Verdicts;
 import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
-import minos.cluster.ServerLogFormat;
 import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.history.format.FieldNames;
@@ -21,16 +21,19 @@ import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.log.MinosLog;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.results.VerdictJson;
 import minos.results.logs.NodeLogs;
+import minos.run.Coverage;
 import minos.run.RunChecker;
 import minos.run.TimedCheck;
-import minos.run.trust.RunVerdicts;
+import minos.untested.NotTested;
 
 /** Checks the recorded history of a run, and stores the verdict. */
 final class CheckPhase {
@@ -63,29 +66,44 @@ final class CheckPhase {
     check.cancel();
   }
 
-  RunOutcome checkAndStore(RunFolder folder, LoadPhase.Result ended) throws FileAccessException {
+  FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result ended) throws FileAccessException {
     folder.write("faults.json", FaultsJson.of(ended.faults()));
     listener.phase("checking the history");
     checking = true;
     CheckedHistory checked = checkedHistory(folder, ended.live());
-    Verdict verdict =
-        RunVerdicts.combine(checked.verdict(), ofRun(folder, ended, checked.history()));
+    NodeLogs logs = NodeLogs.of(folder, ended.info(), checked.history());
+    LogLineCheck lines = new LogLineCheck(request.system().profile().logLines(), ended.faults());
+    AntithesisAssertions assertions = new AntithesisAssertions(lines::isExcused);
+    Outcome outcome = withRepetition(lines.extend(ended.outcome(), logs), checked.history());
+    if (request.system().logFormat().isPresent()) {
+      outcome =
+          ServerLogCheck.extend(outcome, request.system().logFormat().get(), logs, ended.faults());
+    }
+    if (!request.test().isSimulated()) {
+      assertions.read(logs);
+      outcome = outcome.withFindings(SanitizerReports.in(logs)).withFindings(assertions.findings());
+    }
+    outcome =
+        outcome
+            .mapTexts(request.system().secrets()::mask)
+            .withHistory(checked.verdict(), checked.history().operations());
+    Coverage coverage =
+        ended
+            .coverage()
+            .with(
+                NotTested.sorted(
+                    Stream.concat(assertions.notTested(), ended.coverage().notTested().stream())));
     folder.write(
-        "verdict.json", VerdictJson.of(verdict, checked.nanos(), ended.coverage(), ended.faults()));
+        "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, ended.faults()));
+    Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
     Optional<KnownBug> known = knownBug(verdict, ended.faults());
     RunInfo info = known.map(ended.info()::withKnownBug).orElse(ended.info());
     if (known.isPresent()) {
       info.writeTo(folder);
     }
-    return new RunOutcome(
-        folder,
-        info,
-        checked.history(),
-        verdict,
-        ended.faults(),
-        ended.coverage(),
-        checked.nanos());
+    return new FinishedRun(
+        folder, info, checked.history(), outcome, ended.faults(), coverage, checked.nanos());
   }
 
   /**
@@ -106,25 +124,17 @@ final class CheckPhase {
         .explain(new ObservedViolation(workload, anomalies, verdict.reasons(), injected));
   }
 
-  /** The verdict on the run itself, with those on the servers' logs and on a repetition. */
-  private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, History history)
-      throws FileAccessException {
-    Optional<ServerLogFormat> format = request.system().logFormat();
-    NodeLogs logs = NodeLogs.of(folder, ended.info(), history);
-    Verdict ofRun =
-        new LogLineCheck(request.system().profile().logLines(), ended.faults())
-            .extend(ended.runVerdict(), logs);
-    if (request.runsTwice()
-        && !stopAsked
-        && !history.ops().isEmpty()
-        && !RepeatabilityCheck.isPartOf(ofRun)) {
-      listener.phase("running the seed again");
-      LOG.info("running the seed again");
-      ofRun = RunVerdicts.and(ofRun, new RepeatabilityCheck(request.run()).check(history));
+  private Outcome withRepetition(Outcome outcome, History history) {
+    if (!request.runsTwice()
+        || stopAsked
+        || history.ops().isEmpty()
+        || outcome.isDoubtedBy(RunCheck.REPEATABILITY)) {
+      return outcome;
     }
-    return format.isEmpty()
-        ? ofRun
-        : ServerLogCheck.extend(ofRun, format.get(), logs, ended.faults());
+    listener.phase("running the seed again");
+    LOG.info("running the seed again");
+    return outcome.with(
+        RunCheck.REPEATABILITY, new RepeatabilityCheck(request.run()).check(history));
   }
 
   /**

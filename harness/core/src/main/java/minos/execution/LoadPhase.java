@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.check.online.LinearizabilityMonitor;
 import minos.check.online.LinearizabilityViolation;
@@ -20,6 +19,9 @@ import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
 import minos.log.MinosLog;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.results.RunInfo;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
@@ -30,9 +32,8 @@ import minos.run.ballast.BallastProbe;
 import minos.run.loop.FinalCheck;
 import minos.run.loop.Runner;
 import minos.run.trust.NotTestedFinder;
-import minos.run.trust.RunFindings;
+import minos.run.trust.RunObservations;
 import minos.run.trust.RunTrustCheck;
-import minos.run.trust.RunVerdicts;
 import minos.time.Time;
 import minos.time.WallClock;
 import minos.untested.NotTested;
@@ -57,15 +58,19 @@ final class LoadPhase {
   /**
    * The result of the load phase.
    *
-   * @param runVerdict verdict on the run itself, apart from its history
+   * @param outcome of the run itself, apart from its history
    * @param faults empty if the run was aborted
    */
   record Result(
       RunInfo info,
-      Verdict runVerdict,
+      Outcome outcome,
       List<FaultRecord> faults,
       Coverage coverage,
-      Optional<LiveChecker> live) {}
+      Optional<LiveChecker> live) {
+    Result with(Outcome other) {
+      return new Result(info, other, faults, coverage, live);
+    }
+  }
 
   LoadPhase(RunRequest request, RunListener listener) {
     this.request = request;
@@ -124,38 +129,37 @@ final class LoadPhase {
         active.stop();
       }
       listener.phase("running");
-      RunFindings findings = active.run(request.run(), finalCheck());
-      RunResult result = findings.result();
+      RunObservations observed = active.run(request.run(), finalCheck());
+      RunResult result = observed.result();
       live.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
           finder.after(result).stream().map(entry -> entry.mapTexts(secrets::mask)).toList();
-      Verdict trust =
-          RunTrustCheck.requiring(
-              findings.verdict(request.checksInvariants()), notTested, result.stopped());
-      Verdict runVerdict =
-          cluster
-              .foreignCall()
-              .map(call -> RunVerdicts.and(trust, RepeatabilityCheck.foreignCall(call)))
-              .orElse(trust);
+      Outcome outcome =
+          observed
+              .outcome(request.checksInvariants())
+              .withDoubts(RunTrustCheck.ofCoverage(notTested, result.stopped()))
+              .withDoubts(
+                  cluster.foreignCall().map(RepeatabilityCheck::foreignCall).orElse(List.of()));
       return new Result(
           begun
               .withMessages(cluster.messages())
               .withFlawDeviations(cluster.flawDeviations())
               .withLoad(result.phases().getFirst().endNanos()),
-          secrets.mask(withStopReason(runVerdict, result, live)),
+          withStopReason(outcome, live),
           result.faults().stream().map(secrets::mask).toList(),
           result.operations().coverage().with(notTested),
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);
-      Verdict wrong = Verdict.invalid(RunVerdicts.RUN, "A client received " + e.getMessage() + ".");
-      return new Result(info, secrets.mask(wrong), List.of(), Coverage.NONE, live);
+      Finding wrong =
+          Finding.of(RunCheck.RUN, true, List.of("A client received " + e.getMessage() + "."));
+      return new Result(
+          info, Outcome.EMPTY.withFindings(List.of(wrong)), List.of(), Coverage.NONE, live);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       live.ifPresent(LiveChecker::close);
-      Verdict broken =
-          Verdict.unknown(RunVerdicts.RUN, "The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, secrets.mask(broken), List.of(), Coverage.NONE, live);
+      Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
+      return new Result(info, aborted, List.of(), Coverage.NONE, live);
     } finally {
       runner = Optional.empty();
     }
@@ -243,11 +247,11 @@ final class LoadPhase {
   }
 
   /** Names the violation at which {@code --fail-fast} has stopped the run, if it has. */
-  private Verdict withStopReason(Verdict runVerdict, RunResult result, Optional<LiveChecker> live) {
+  private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> live) {
     return live.flatMap(LiveChecker::violation)
         .filter(found -> request.failFast())
-        .map(found -> RunTrustCheck.stoppedAt(runVerdict, result, found.seen(), found.reason()))
-        .orElse(runVerdict);
+        .map(found -> RunTrustCheck.stoppedAt(outcome, found.seen(), found.reason()))
+        .orElse(outcome);
   }
 
   /**

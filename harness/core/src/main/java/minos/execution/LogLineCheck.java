@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -14,9 +15,12 @@ import minos.cluster.LogLines;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
 import minos.results.FileAccessException;
 import minos.results.logs.NodeLogs;
-import minos.run.trust.RunVerdicts;
 import minos.text.KeywordFilter;
 
 /**
@@ -28,16 +32,24 @@ import minos.text.KeywordFilter;
 record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   private static final String NAME = LogLines.CHECK;
 
-  /** Adds the verdict on the lines to the verdict on the run. */
-  Verdict extend(Verdict ofRun, NodeLogs logs) throws FileAccessException {
+  Outcome extend(Outcome outcome, NodeLogs logs) throws FileAccessException {
     List<Pattern> all =
         Stream.concat(rules.forbidden().stream(), rules.required().stream()).toList();
     if (all.isEmpty()) {
-      return ofRun;
+      return outcome;
     }
     var wanted = new NodeLogs.Selection(KeywordFilter.before(all), decisiveLines());
-    return RunVerdicts.and(
-        ofRun, check(logs.wholeLogs(wanted).stream().flatMap(List::stream).toList()));
+    List<NodeLogs.Line> lines = logs.wholeLogs(wanted).stream().flatMap(List::stream).toList();
+    return outcome
+        .with(RunCheck.LOG_LINES, check(lines))
+        .map(
+            RunCheck.LOG_LINES,
+            finding -> {
+              NodeLogs.Line line = firstForbidden(lines).orElseThrow();
+              return finding.with(
+                  Signature.of(line.text(), List.of()),
+                  Finding.Evidence.at(line.node(), OptionalLong.of(Math.max(0, line.nanos())), ""));
+            });
   }
 
   /** Keeps only the lines that may change the verdict, since millions may match. */
@@ -58,11 +70,14 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     return rules.forbidden().stream().anyMatch(pattern -> has(line, pattern)) && !isExcused(line);
   }
 
+  private Optional<NodeLogs.Line> firstForbidden(List<NodeLogs.Line> lines) {
+    return lines.stream()
+        .filter(this::isForbidden)
+        .min(Comparator.comparingLong(NodeLogs.Line::nanos));
+  }
+
   Verdict check(List<NodeLogs.Line> lines) {
-    Optional<NodeLogs.Line> forbidden =
-        lines.stream()
-            .filter(this::isForbidden)
-            .min(Comparator.comparingLong(NodeLogs.Line::nanos));
+    Optional<NodeLogs.Line> forbidden = firstForbidden(lines);
     if (forbidden.isPresent()) {
       return Verdict.invalid(
           NAME,
@@ -85,7 +100,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   }
 
   /** A server is right to panic once its files were damaged, or its disk has failed. */
-  private boolean isExcused(NodeLogs.Line line) {
+  boolean isExcused(NodeLogs.Line line) {
     return faults.stream()
         .filter(fault ->
             fault.fault().family() == Fault.Family.DISK

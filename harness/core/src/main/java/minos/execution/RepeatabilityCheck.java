@@ -8,6 +8,8 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Doubt;
+import minos.outcome.RunCheck;
 import minos.run.RunnableTest;
 import minos.run.loop.SimulatedRun;
 
@@ -22,16 +24,15 @@ record RepeatabilityCheck(RunnableTest run) {
           + " SimProgramEnvironment.";
 
   /**
-   * The verdict on a run in which code of the store has used the simulation from another thread.
+   * The doubt about a run in which code of the store has used the simulation from another thread.
    */
-  static Verdict foreignCall(String what) {
-    return Verdict.unknown(
-        NAME,
-        "The store is not deterministic: %s. Likely cause: a thread. %s".formatted(what, ADVICE));
-  }
-
-  static boolean isPartOf(Verdict ofRun) {
-    return ofRun.parts().stream().anyMatch(part -> part.checker().equals(NAME));
+  static List<Doubt> foreignCall(String what) {
+    return Doubt.of(
+        RunCheck.REPEATABILITY,
+        Doubt.Rank.CAUSE,
+        List.of(
+            "The store is not deterministic: %s. Likely cause: a thread. %s"
+                .formatted(what, ADVICE)));
   }
 
   Verdict check(History recorded) {

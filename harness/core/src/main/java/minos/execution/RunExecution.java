@@ -12,21 +12,23 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.inject.ActiveFaultJournal;
+import minos.local.Folders;
 import minos.log.MinosLog;
 import minos.log.RunLog;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.results.ActiveFaultJournalFile;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.KilledRuns;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
 import minos.run.BallastLimits;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
-import minos.run.trust.RunVerdicts;
 import minos.time.Time;
 import minos.time.WallClock;
 
@@ -62,7 +64,7 @@ public final class RunExecution {
    * @throws ClusterFailed if the cluster did not start; {@code verdict.json} says so, too
    * @throws FileAccessException if the folder cannot be written
    */
-  public RunOutcome execute() throws FileAccessException, ClusterFailed {
+  public FinishedRun execute() throws FileAccessException, ClusterFailed {
     Test test = request.test();
     Instant started = WallClock.now();
     RunFolder folder = RunFolder.create(request.results(), test.name(), started);
@@ -81,12 +83,17 @@ public final class RunExecution {
       try (HistorySink sink = new HistorySink(folder)) {
         LoadPhase.Result ended = run(folder, info, sink);
         secrets.maskLogs(folder.nodes());
-        return check.checkAndStore(folder, ended);
+        FinishedRun finished = check.checkAndStore(folder, ended);
+        if (finished.outcome().findings().isEmpty() && Files.exists(folder.data())) {
+          Folders.deleteTemporary(folder.data());
+        }
+        return finished;
       }
     } catch (ClusterFailed e) {
       secrets.maskLogs(folder.nodes());
       String why = secrets.mask(String.valueOf(e.getMessage()));
-      Verdict verdict = Verdict.unknown(RunVerdicts.RUN, "The cluster did not start: " + why + ".");
+      Verdict verdict =
+          Verdict.unknown(RunCheck.RUN.label(), "The cluster did not start: " + why + ".");
       folder.write("verdict.json", VerdictJson.of(verdict, 0));
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
     } finally {
@@ -164,6 +171,9 @@ public final class RunExecution {
       sink.verify();
       ended.info().writeTo(folder);
       collectLogs(cluster, folder);
+      if (!request.keepsCluster() && !request.system().isAttached() && !cutOff) {
+        ended = ended.with(examine(cluster, folder, ended.outcome()));
+      }
       listener.phase(
           request.keepsCluster() || request.system().isAttached()
               ? "leaving the cluster running"
@@ -260,6 +270,22 @@ public final class RunExecution {
     } catch (IOException | RuntimeException e) {
       warn("could not collect the nodes' logs: " + e.getMessage());
     }
+  }
+
+  /**
+   * The data is copied in any case: only the checks after the removal of the cluster tell whether
+   * it is needed.
+   */
+  private Outcome examine(Cluster cluster, RunFolder folder, Outcome outcome)
+      throws FileAccessException {
+    PostMortem postMortem = new PostMortem(folder, secrets);
+    Outcome withStacks = postMortem.withStacks(outcome, cluster);
+    try {
+      postMortem.keepData(cluster);
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("could not keep the nodes' data: {}", e.toString());
+    }
+    return withStacks;
   }
 
   private void warn(String line) {

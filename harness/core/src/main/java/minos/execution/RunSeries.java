@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.run.ParallelRuns;
 
 /** A series of runs with their files, which the user can stop. */
@@ -38,7 +38,7 @@ public final class RunSeries {
   }
 
   /** Executes one run, from its start to its verdict. */
-  public RunOutcome execute(RunRequest request, RunListener listener)
+  public FinishedRun execute(RunRequest request, RunListener listener)
       throws FileAccessException, ClusterFailed {
     RunExecution run = new RunExecution(request, listener);
     active.add(run);

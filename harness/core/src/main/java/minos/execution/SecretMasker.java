@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import minos.check.Verdict;
-import minos.check.proof.Reasons;
 import minos.cluster.Secrets;
 import minos.fault.FaultRecord;
 import minos.history.Op;
@@ -73,15 +71,6 @@ record SecretMasker(Secrets secrets) {
 
   private FaultRecord.Proof mask(FaultRecord.Proof proof) {
     return proof.with(proof.nanos(), mask(proof.evidence()));
-  }
-
-  Verdict mask(Verdict verdict) {
-    return new Verdict(
-        verdict.validity(),
-        verdict.checker(),
-        Reasons.map(verdict.reasons(), reason -> reason.mapTexts(secrets::mask)),
-        verdict.parts().stream().map(this::mask).toList(),
-        verdict.counterexample());
   }
 
   /**

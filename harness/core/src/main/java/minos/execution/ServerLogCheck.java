@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import minos.check.StoreFailure;
 import minos.check.Verdict;
 import minos.cluster.LogLineState;
 import minos.cluster.NodeRole;
@@ -15,9 +14,11 @@ import minos.cluster.Roles;
 import minos.cluster.ServerLogFormat;
 import minos.fault.FamilyTrait;
 import minos.fault.FaultRecord;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.StoreFailure;
 import minos.results.FileAccessException;
 import minos.results.logs.NodeLogs;
-import minos.run.trust.RunVerdicts;
 import minos.text.KeywordFilter;
 
 /**
@@ -49,9 +50,8 @@ final class ServerLogCheck {
     this.mayRestart = mayRestart;
   }
 
-  /** Adds the verdict on the servers' logs to the verdict on the run. */
-  static Verdict extend(
-      Verdict ofRun, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
+  static Outcome extend(
+      Outcome outcome, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
     // Each role counts its own terms.
@@ -64,7 +64,12 @@ final class ServerLogCheck {
                     .orElseThrow()
                     .nodes()
                     .contains(node);
-    ServerLogCheck check = new ServerLogCheck(format, faults, StoreFailure.in(ofRun).isPresent());
+    ServerLogCheck check =
+        new ServerLogCheck(
+            format,
+            faults,
+            outcome.findings().stream()
+                .anyMatch(it -> StoreFailure.foundBy(it.check()).isPresent()));
     NodeLogs.Selection wanted =
         new NodeLogs.Selection(
             KeywordFilter.before(format.lines())
@@ -72,7 +77,7 @@ final class ServerLogCheck {
             line ->
                 isOfClientRole.test(line.node())
                     && !LogLineState.of(format, line.text()).isEmpty());
-    return RunVerdicts.and(ofRun, check.check(logs.wholeLogs(wanted)));
+    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.wholeLogs(wanted)));
   }
 
   /**

@@ -3,18 +3,14 @@ package minos.execution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
-import minos.check.Validity;
-import minos.check.Verdict;
 import minos.local.Folders;
+import minos.outcome.Outcome;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.results.VerdictJson;
-import minos.run.trust.RunTrustCheck;
-import minos.run.trust.RunVerdicts;
 
 /** Runs whose files are deleted, except for those that are moved to the results of the user. */
 public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
@@ -31,44 +27,27 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
    *
    * @param how it was shrunk, see {@link RunInfo#shrunk(String)}
    */
-  public RunOutcome keep(RunOutcome outcome, String how, Path results) throws FileAccessException {
-    RunInfo info = outcome.info().shrunk(how);
-    RunFolder from = outcome.folder();
+  public FinishedRun keep(FinishedRun finished, String how, Path results)
+      throws FileAccessException {
+    RunInfo info = finished.info().shrunk(how);
+    RunFolder from = finished.folder();
     RunFolder to = RunFolder.create(results, info.test().name(), info.started());
     move(from, to);
     info.writeTo(to);
     String log = to.log().getFileName().toString();
     to.write(log, to.read(log).replace(from.path().toString(), to.path().toString()));
-    Verdict verdict = withoutEarlyEnd(outcome.verdict());
+    Outcome outcome = finished.outcome().withoutDoubtsOfEarlyEnd();
     to.write(
         "verdict.json",
-        VerdictJson.of(verdict, outcome.checkNanos(), outcome.coverage(), outcome.faults()));
-    return new RunOutcome(
+        VerdictJson.of(outcome, finished.checkNanos(), finished.coverage(), finished.faults()));
+    return new FinishedRun(
         to,
         info,
-        outcome.history(),
-        verdict,
-        outcome.faults(),
-        outcome.coverage(),
-        outcome.checkNanos());
-  }
-
-  /**
-   * Removes the parts of the verdict that say something only about complete runs, such as whether
-   * the store recovered.
-   */
-  private static Verdict withoutEarlyEnd(Verdict whole) {
-    Verdict ofRun = whole.parts().getLast();
-    if (ofRun.validity() == Validity.INVALID) {
-      return whole;
-    }
-    List<Verdict> others =
-        ofRun.parts().stream().filter(part -> !RunTrustCheck.isAboutWholeRun(part)).toList();
-    List<String> reasons = others.stream().flatMap(part -> part.reasons().stream()).toList();
-    Validity validity =
-        others.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and);
-    return RunVerdicts.combine(
-        whole.parts().getFirst(), new Verdict(validity, ofRun.checker(), reasons, others));
+        finished.history(),
+        outcome,
+        finished.faults(),
+        finished.coverage(),
+        finished.checkNanos());
   }
 
   private static void move(RunFolder from, RunFolder to) throws FileAccessException {

@@ -48,7 +48,7 @@ public record FlawResult(
   public record Cost(long trials, long virtualNanos, long processorNanos) {
     static final Cost NONE = new Cost(0, 0, 0);
 
-    Cost and(Trial.Outcome outcome) {
+    Cost and(Trial.Result outcome) {
       return new Cost(
           trials + 1,
           virtualNanos + outcome.virtualNanos(),

@@ -42,7 +42,7 @@ final class FlawResultBuilder {
     this.flaw = flaw;
   }
 
-  void add(TrialConditions conditions, Test test, Trial.Outcome outcome) {
+  void add(TrialConditions conditions, Test test, Trial.Result outcome) {
     trials++;
     sinceCatch = sinceCatch.and(outcome);
     byConditions.merge(

@@ -167,10 +167,10 @@ public final class Hunt {
         threads,
         number ->
             stopped
-                ? Optional.<Trial.Outcome>empty()
+                ? Optional.<Trial.Result>empty()
                 : trial(hunt.flaw(), number).run(settings.detectors, () -> clock.nanos() >= end),
         (number, attempt) -> {
-          Optional<Trial.Outcome> outcome = attempt.orThrow(ClusterFailed.class);
+          Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
           if (outcome.isPresent() && number == hunt.trials() && !isDone(hunt)) {
             hunt.add(conditions(number), trial(hunt.flaw(), number).test(), outcome.get());
           }

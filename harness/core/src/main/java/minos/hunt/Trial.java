@@ -18,6 +18,9 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.UnexpectedReplyException;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.TimedCheck;
@@ -25,8 +28,7 @@ import minos.run.Workload;
 import minos.run.loop.FinalCheck;
 import minos.run.loop.RunAbortedException;
 import minos.run.loop.Runner;
-import minos.run.trust.RunFindings;
-import minos.run.trust.RunVerdicts;
+import minos.run.trust.RunObservations;
 import minos.time.CpuTime;
 import minos.time.Time;
 
@@ -58,7 +60,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    * @param virtualNanos from the start of the load to the end of the final reads
    * @param processorNanos CPU time of the trial
    */
-  public record Outcome(
+  public record Result(
       Map<BugDetector, Detection> detections,
       Optional<String> doubt,
       OptionalLong flawDeviations,
@@ -88,7 +90,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    * @param isOver whether to abandon the trial; checked after each simulated second
    * @return empty if it was abandoned
    */
-  public Optional<Outcome> run(Set<BugDetector> detectors, BooleanSupplier isOver)
+  public Optional<Result> run(Set<BugDetector> detectors, BooleanSupplier isOver)
       throws ClusterFailed {
     try {
       return Optional.of(outcome(detectors, isOver));
@@ -103,7 +105,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
-  private Outcome outcome(Set<BugDetector> detectors, BooleanSupplier isOver) throws ClusterFailed {
+  private Result outcome(Set<BugDetector> detectors, BooleanSupplier isOver) throws ClusterFailed {
     long begun = CpuTime.nanos();
     RunnableTest run = new RunnableTest(test, workload, system);
     Time time = run.newTime();
@@ -111,22 +113,22 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
-      RunFindings findings =
+      RunObservations observed =
           new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver))
               .run(run, finalCheck(detectors));
       Verdict ofHistory =
           new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
-      Verdict ofClients = RunVerdicts.combine(ofHistory, findings.verdict(false));
+      Outcome ofClients = observed.outcome(false).withHistory(ofHistory, List.of());
       requireTime(isOver);
-      Map<BugDetector, Detection> seen = detections(ofClients, findings, cluster);
+      Map<BugDetector, Detection> seen = detections(ofClients, observed, cluster);
       seen.keySet().retainAll(detectors);
-      Optional<String> doubt = seen.isEmpty() ? doubt(ofClients) : Optional.empty();
-      return new Outcome(
+      Optional<String> doubt = seen.isEmpty() ? doubt(ofClients.verdict()) : Optional.empty();
+      return new Result(
           seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
       String what = String.valueOf(e.getMessage());
       boolean counts = detectors.contains(BugDetector.HISTORY);
-      return new Outcome(
+      return new Result(
           counts ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), what)) : Map.of(),
           counts ? Optional.empty() : Optional.of(what),
           test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
@@ -144,25 +146,29 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
   }
 
   private static Map<BugDetector, Detection> detections(
-      Verdict ofClients, RunFindings findings, Cluster cluster) {
-    long ended = findings.endNanos();
+      Outcome ofClients, RunObservations observed, Cluster cluster) {
+    long ended = observed.endNanos();
     Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
     if (ofClients.validity() == Validity.INVALID) {
       String title =
-          RunVerdicts.failedCheckOfRun(ofClients)
-              .map(check -> "the check of " + check + " fails")
+          ofClients.findings().stream()
+              .filter(Finding::isViolation)
+              .map(Finding::check)
+              .min(Comparator.naturalOrder())
+              .filter(check -> check != RunCheck.HISTORY)
+              .map(check -> "the check of " + check.label() + " fails")
               .orElse("the history violates its model");
       seen.put(BugDetector.HISTORY, new Detection(ended, title));
     }
-    List<String> deaths = findings.result().servers().deaths();
+    List<String> deaths = observed.result().servers().deaths();
     if (!deaths.isEmpty()) {
       seen.put(
           BugDetector.NODE, new Detection(cluster.firstDeath().orElse(ended), deaths.getFirst()));
     }
-    findings
+    observed
         .livenessFailure()
         .ifPresent(why -> seen.put(BugDetector.LIVENESS, new Detection(ended, why)));
-    findings
+    observed
         .brokenInvariant()
         .ifPresent(it ->
             seen.put(BugDetector.INVARIANT, new Detection(it.nanos(), it.property(), it.what())));

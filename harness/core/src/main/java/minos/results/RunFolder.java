@@ -260,4 +260,9 @@ public record RunFolder(Path path) {
         .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS))
         .toList();
   }
+
+  /** The data folders and core dumps of the nodes, if the run has a finding. */
+  public Path data() {
+    return path.resolve("data");
+  }
 }

@@ -21,13 +21,16 @@ import minos.schema.StoredJsonFormat;
  * it has failed.
  *
  * @param about its faults in words, for people
+ * @param finding the fingerprint of what it has found; empty before version 0.5.0
  */
-public record Scenario(List<String> about, Test test, int failed, int runs) {
+public record Scenario(
+    List<String> about, Test test, int failed, int runs, Optional<String> finding) {
   public static final String FILE = StoredJsonFormat.SCENARIO.file();
 
   public String toJson() {
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     about.forEach(root.putArray("about")::add);
+    finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
     TestJson.write(
         withDefault(test, PowerLossRule.LINUX),
         root.put("failed", failed).put("runs", runs).putObject("test"));
@@ -63,7 +66,8 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
             JsonTrees.texts(root.path("about")),
             withDefault(test, PowerLossRule.POSIX),
             failed,
-            runs));
+            runs,
+            Optional.ofNullable(root.path("finding").textValue())));
   }
 
   /** Names a rule in the settings of a test that depends on one and has none. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.Counterexample;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
@@ -18,6 +17,8 @@ import minos.fault.FaultRecord;
 import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenResults;
 import minos.json.JsonTrees;
+import minos.outcome.Outcome;
+import minos.outcome.StoreFailure;
 import minos.run.Coverage;
 import minos.run.Depth;
 import minos.schema.StoredJsonFormat;
@@ -32,13 +33,14 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   public static String of(Verdict verdict, long checkNanos) {
-    return JsonTrees.text(tree(verdict, checkNanos));
+    return JsonTrees.text(tree(verdict, Optional.empty(), checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
   public static String of(
-      Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
-    ObjectNode root = tree(verdict, checkNanos);
+      Outcome outcome, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
+    ObjectNode root = tree(outcome.verdict(), outcome.failure(), checkNanos);
+    OutcomeJson.write(outcome, root);
     ObjectNode tested = root.putObject("tested");
     tested.setAll((ObjectNode) JsonTrees.tree(coverage.total()));
     tested.set("nodes", JsonTrees.tree(coverage.nodes()));
@@ -56,9 +58,9 @@ public final class VerdictJson {
     return JsonTrees.text(root);
   }
 
-  private static ObjectNode tree(Verdict verdict, long checkNanos) {
+  private static ObjectNode tree(Verdict verdict, Optional<StoreFailure> failure, long checkNanos) {
     ObjectNode root = StoredJsonFormat.VERDICT.newObject();
-    StoreFailure.in(verdict).ifPresent(failure -> root.put(FAILURE, failure.label()));
+    failure.ifPresent(it -> root.put(FAILURE, it.label()));
     fill(root, verdict);
     fillSecondOpinion(root, verdict);
     return root.put("checkMillis", checkNanos / 1_000_000);
@@ -136,16 +138,15 @@ public final class VerdictJson {
   }
 
   /**
-   * Reads the part of a verdict that is about the run itself (faults proven, progress, recovery),
-   * which a later check of the history cannot know.
+   * Reads the outcome of the run itself (faults proven, progress, recovery), which a later check of
+   * the history cannot know.
    *
    * @return empty without a verdict.json: the run was aborted
    */
-  public static Optional<Verdict> ofRun(RunFolder folder, String checker)
-      throws FileAccessException {
-    return whole(folder)
-        .flatMap(whole ->
-            whole.parts().stream().filter(part -> part.checker().equals(checker)).findFirst());
+  public static Optional<Outcome> ofRun(RunFolder folder) throws FileAccessException {
+    return folder
+        .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.read(read(root), root))
+        .flatMap(outcome -> outcome);
   }
 
   /** Reads whether a run was valid; empty without a verdict.json. */

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.ServerExit;
 import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import org.HdrHistogram.Histogram;
@@ -44,11 +45,15 @@ public record RunResult(
   /**
    * What the {@link minos.cluster.Cluster} says of its servers at the end.
    *
-   * @param deaths nodes that died without an injected fault
+   * @param exits nodes that died without an injected fault
    * @param haveLeaders whether the store names its leaders, so that faults must not miss them
    */
   public record Servers(
-      List<String> deaths, Optional<String> overload, long takeoverNanos, boolean haveLeaders) {}
+      List<ServerExit> exits, Optional<String> overload, long takeoverNanos, boolean haveLeaders) {
+    public List<String> deaths() {
+      return exits.stream().map(ServerExit::sentence).toList();
+    }
+  }
 
   /** Numbers of operations by outcome. */
   public record Counts(long begun, long ok, long fail, long info) {

@@ -12,7 +12,8 @@ import minos.history.Operation;
  *
  * @param schedule what it executed
  * @param contradiction the operations that contradict each other; empty if only the nodes failed
- * @param ballastNanos when operations on ballast ended that contradict each other
+ * @param otherNanos when a finding showed that is not in the history, such as wrong ballast or a
+ *     crash
  * @param mishaps messages between nodes that were lost, duplicated or late
  * @param recording its files, for whoever executes runs
  */
@@ -20,7 +21,7 @@ public record FailedRun<R>(
     RunSchedule schedule,
     History history,
     List<Operation> contradiction,
-    List<Long> ballastNanos,
+    List<Long> otherNanos,
     List<Mishap> mishaps,
     R recording) {
 
@@ -34,13 +35,13 @@ public record FailedRun<R>(
     RunSchedule fixed = schedule.replaying(RunSchedule.invocations(history, schedule.clients()));
     return schedule.load().isEmpty()
         ? this
-        : new FailedRun<>(fixed, history, contradiction, ballastNanos, mishaps, recording);
+        : new FailedRun<>(fixed, history, contradiction, otherNanos, mishaps, recording);
   }
 
   /** When each operation of the contradiction ended. */
   LongStream contradictionNanos() {
     return contradiction.isEmpty()
-        ? ballastNanos.stream().mapToLong(Long::longValue)
+        ? otherNanos.stream().mapToLong(Long::longValue)
         : contradiction.stream().mapToLong(one -> one.completion().orElse(one.invocation()).time());
   }
 

@@ -85,7 +85,7 @@ public record FailureReproducer(
     try {
       return new Trial(schedule.toTest(pattern), workload, system)
           .run(asked, isOver)
-          .map(Trial.Outcome::detections)
+          .map(Trial.Result::detections)
           .orElse(Map.of());
     } catch (ClusterFailed | RuntimeException e) {
       // An aborted run shows nothing: a reduced schedule may do what no client does.

@@ -103,6 +103,7 @@ public final class Shrinker {
     } else {
       faultsOfScenario();
     }
+    firstOf(WeakerFaults.of(current), seeds);
     firstOf(trials.likelyCauses(), seeds);
     if (tellsWhoLeads) {
       roles();

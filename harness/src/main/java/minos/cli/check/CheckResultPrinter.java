@@ -13,15 +13,15 @@ import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
 import minos.history.read.event.MissingEventCounts;
+import minos.outcome.Headline;
+import minos.outcome.RunCheck;
 import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.html.HistoryReport;
 import minos.report.statistics.OperationCounts;
 import minos.report.terminal.CheckReportText;
-import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.VerdictJson;
-import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +47,11 @@ record CheckResultPrinter(
       CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
-    boolean ofRun = verdict.checker().equals(RunVerdicts.RUN);
+    boolean ofRun = verdict.checker().equals(RunCheck.RUN.label());
     CheckReportText.Summary summary =
         new CheckReportText.Summary(
             name,
-            ofRun ? VerdictLine.property(RunVerdicts.RUN) : choice.property(),
+            ofRun ? Headline.property(RunCheck.RUN.label()) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
             omissions,

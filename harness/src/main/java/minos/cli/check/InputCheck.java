@@ -27,6 +27,7 @@ import minos.cli.check.verdict.ViolationHints;
 import minos.cli.options.ResultsOption;
 import minos.history.Columns;
 import minos.history.read.LoadedHistory;
+import minos.outcome.Outcome;
 import minos.report.statistics.OperationCounts;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -35,7 +36,6 @@ import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.trust.RunVerdicts;
 import minos.run.trust.SuccessRate;
 
 /** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
@@ -166,11 +166,10 @@ record InputCheck(
       checkResult = checkers.byMinos(columns, choice.checker());
     }
     writeWitness(columns, choice.checker(), checkResult.verdict());
-    Verdict ofRun =
-        VerdictJson.ofRun(folder, RunVerdicts.RUN)
+    Outcome ofRun =
+        VerdictJson.ofRun(folder)
             .orElseGet(() ->
-                Verdict.unknown(
-                    RunVerdicts.RUN,
+                Outcome.aborted(
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
     CheckResult whole =
@@ -178,7 +177,7 @@ record InputCheck(
             .with(verdict ->
                 HistoryTrustCheck.without(
                     loaded.omissions(), verdict, checkers.options().needsCompletions()))
-            .with(verdict -> RunVerdicts.combine(verdict, ofRun));
+            .with(verdict -> ofRun.withHistory(verdict, List.of()).verdict());
     return printer.print(
         name, choice, OperationCounts.of(columns), Optional.of(columns), loaded.omissions(), whole);
   }

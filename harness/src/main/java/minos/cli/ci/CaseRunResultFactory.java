@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.knossos.SecondOpinion;
 import minos.cluster.KnownBug;
 import minos.fault.FaultRecord;
 import minos.fault.FaultUnavailableException;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.StoreFailure;
 import minos.report.FaultPeriod;
+import minos.report.Paint;
 import minos.report.file.RunReportWriter;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
@@ -23,11 +26,9 @@ import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.Percentiles;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.run.Test;
-import minos.run.trust.RunTrustCheck;
-import minos.run.trust.RunVerdicts;
 import minos.suite.CaseRunResult;
 import minos.time.WallClock;
 
@@ -40,9 +41,9 @@ public final class CaseRunResultFactory {
    * @param wallNanos real time from start to verdict
    */
   public static CaseRunResult of(
-      RunOutcome outcome, RunReport report, Path results, long wallNanos) {
-    Validity validity = outcome.verdict().validity();
-    Optional<StoreFailure> failure = StoreFailure.in(outcome.verdict());
+      FinishedRun finished, RunReport report, Path results, long wallNanos) {
+    Validity validity = finished.outcome().validity();
+    Optional<StoreFailure> failure = finished.outcome().failure();
     return new CaseRunResult(
         switch (validity) {
           case VALID -> CaseRunResult.Ending.VALID;
@@ -50,16 +51,16 @@ public final class CaseRunResultFactory {
           case INVALID -> CaseRunResult.Ending.INVALID;
         },
         why(report, failure),
-        Optional.of(outcome.info().repeatCommand(report.folder())),
-        Optional.of(relative(results, outcome.folder().path())),
-        validity == Validity.INVALID || failure.filter(it -> isCertain(it, outcome)).isPresent()
-            ? Optional.of(finding(outcome, report, failure))
+        Optional.of(finished.info().repeatCommand(report.folder())),
+        Optional.of(relative(results, finished.folder().path())),
+        validity == Validity.INVALID || failure.filter(it -> isCertain(it, finished)).isPresent()
+            ? Optional.of(finding(finished, report, failure))
             : Optional.empty(),
-        SecondOpinion.in(outcome.verdict()).map(opinion -> opinion.comparison().label()),
+        SecondOpinion.in(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
-            WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(outcome.checkNanos())),
-        figures(report, faults(outcome.faults())),
-        outcome.coverage().notTested());
+            WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
+        figures(report, faults(finished.faults())),
+        finished.coverage().notTested());
   }
 
   /** The result of a run that ended without a verdict. */
@@ -74,8 +75,9 @@ public final class CaseRunResultFactory {
   }
 
   /** Whether it is the store that failed: a slow machine may be why it did not recover in time. */
-  private static boolean isCertain(StoreFailure failure, RunOutcome outcome) {
-    return failure == StoreFailure.SERVER_FAILED || !RunTrustCheck.blamesLoad(outcome.verdict());
+  private static boolean isCertain(StoreFailure failure, FinishedRun finished) {
+    return failure == StoreFailure.SERVER_FAILED
+        || !finished.outcome().isDoubtedBy(RunCheck.OVERLOAD);
   }
 
   static String relative(Path results, Path folder) {
@@ -100,18 +102,29 @@ public final class CaseRunResultFactory {
   }
 
   private static CaseRunResult.Finding finding(
-      RunOutcome outcome, RunReport report, Optional<StoreFailure> failure) {
+      FinishedRun finished, RunReport report, Optional<StoreFailure> failure) {
+    Finding first = finished.outcome().distinctFindings().getFirst();
+    Optional<String> knownBug = finished.info().knownBug().map(KnownBug::toString);
     String anomaly =
         failure
             .map(StoreFailure::words)
-            .or(() -> Contradiction.of(outcome.verdict()).map(Contradiction::rule))
-            .or(() ->
-                RunVerdicts.failedCheckOfRun(outcome.verdict()).map(it -> "failed check of " + it))
-            .orElse("not linearizable");
+            .or(() -> report.contradiction().map(Contradiction::rule))
+            .orElse(
+                first.check() == RunCheck.HISTORY
+                    ? "not linearizable"
+                    : "failed check of " + first.check().label());
+    if (first.kind() != Finding.Kind.CONTRADICTION && first.isIdentified()) {
+      return new CaseRunResult.Finding(
+          anomaly,
+          "(" + Paint.harmless(first.signature().inWords()) + ")",
+          first.fingerprint(),
+          Optional.empty(),
+          knownBug);
+    }
     // All aggregate checks have this one name for what they find.
     anomaly =
         anomaly.equals("miscount")
-            ? "miscount in " + outcome.info().test().clients().workload()
+            ? "miscount in " + finished.info().test().clients().workload()
             : anomaly;
     String circumstances =
         report
@@ -123,9 +136,9 @@ public final class CaseRunResultFactory {
     return new CaseRunResult.Finding(
         anomaly,
         circumstances,
-        CaseRunResult.Finding.fingerprintOf(anomaly, circumstances, system(outcome.info())),
+        CaseRunResult.Finding.fingerprintOf(anomaly, circumstances, system(finished.info())),
         Optional.empty(),
-        outcome.info().knownBug().map(KnownBug::toString));
+        knownBug);
   }
 
   /** The name of the system with its program, its version and its flaws. */
@@ -134,7 +147,7 @@ public final class CaseRunResultFactory {
     return "%s %s %s"
         .formatted(
             VerdictLine.tested(test.deployment()),
-            info.cluster().getOrDefault("version", info.versions().minos()),
+            info.cluster().getOrDefault("version", ""),
             String.join(",", test.deployment().flaws()));
   }
 
@@ -169,12 +182,12 @@ public final class CaseRunResultFactory {
    * Writes the report of one of many runs; keeps only a summary of a valid simulated one, since its
    * seed reproduces the rest.
    */
-  public static RunReport writeReport(RunOutcome outcome) throws FileAccessException {
-    if (outcome.verdict().validity() != Validity.VALID || !outcome.info().test().isSimulated()) {
-      return RunReportWriter.write(outcome);
+  public static RunReport writeReport(FinishedRun finished) throws FileAccessException {
+    if (finished.outcome().validity() != Validity.VALID || !finished.info().test().isSimulated()) {
+      return RunReportWriter.write(finished);
     }
-    RunReport report = RunReportWriter.writeFigures(outcome);
-    outcome.folder().keepSummary();
+    RunReport report = RunReportWriter.writeFigures(finished);
+    finished.folder().keepSummary();
     return report;
   }
 }

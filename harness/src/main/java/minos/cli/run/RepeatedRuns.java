@@ -12,8 +12,8 @@ import minos.execution.RunRequest;
 import minos.execution.RunSeries;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
@@ -88,19 +88,19 @@ public final class RepeatedRuns {
 
   private Result one(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
-    RunOutcome outcome =
+    FinishedRun finished =
         runs.execute(
             first.with(test).with(RunRequest.Mode.ONLY_ONCE, test.seed() != first.test().seed()),
             listener);
-    Validity validity = outcome.verdict().validity();
-    RunReport report = CaseRunResultFactory.writeReport(outcome);
+    Validity validity = finished.outcome().validity();
+    RunReport report = CaseRunResultFactory.writeReport(finished);
     long nanos = clock.nanos() - startNanos;
     return new Result(
-        outcome.info(),
+        finished.info(),
         validity,
-        outcome.history().operations().size(),
+        finished.history().operations().size(),
         nanos,
-        CaseRunResultFactory.of(outcome, report, first.results(), nanos),
+        CaseRunResultFactory.of(finished, report, first.results(), nanos),
         validity == Validity.VALID ? Optional.empty() : Optional.of(report));
   }
 }

@@ -30,11 +30,12 @@ import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultScript;
 import minos.hunt.ConfidenceInterval;
+import minos.outcome.Outcome;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.results.Scenario;
 import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
@@ -42,7 +43,6 @@ import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
-import minos.run.trust.RunVerdicts;
 import minos.shrink.RunSchedule;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -141,20 +141,18 @@ public final class ReplayCommand implements Callable<Integer> {
     results.prepare(console);
     boolean watched =
         before.isPresent()
-            && VerdictJson.ofRun(before.get(), RunVerdicts.RUN)
-                .filter(RunVerdicts::hasInternalViolation)
-                .isPresent();
+            && VerdictJson.ofRun(before.get()).filter(Outcome::hasViolationOfNodes).isPresent();
     Limits limits = before.isPresent() ? RunInfo.read(before.get()).limits() : Limits.DEFAULT;
     Validity worst = Validity.VALID;
     int failed = 0;
     boolean same = true;
     for (int run = 0; run < times; run++) {
-      RunOutcome outcome =
+      FinishedRun finished =
           new ConsoleTestRun(console).execute(request(test.checkingNodes(watched)).with(limits));
-      Validity validity = outcome.verdict().validity();
+      Validity validity = finished.outcome().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;
-      same &= before.isEmpty() || isSame(before.get(), outcome.folder(), test);
+      same &= before.isEmpty() || isSame(before.get(), finished.folder(), test);
     }
     if (times > 1) {
       printFailureRate(failed, times);
@@ -164,7 +162,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private int confirm(Path file) throws BadArguments, FileAccessException, ClusterFailed {
     Scenario scenario =
-        Scenario.in(file)
+        scenarioIn(file)
             .orElseThrow(() ->
                 new BadArguments(
                     file
@@ -179,6 +177,14 @@ public final class ReplayCommand implements Callable<Integer> {
         .run(
             run.request(world, scenario.test().seed(), results.folder()),
             Optional.ofNullable(timesAsked));
+  }
+
+  private static Optional<Scenario> scenarioIn(Path file) throws BadArguments {
+    try {
+      return Scenario.in(file);
+    } catch (FileAccessException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
   }
 
   private void warnIfOtherVersion(String recorded) {

@@ -29,10 +29,10 @@ import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.fault.FaultUnavailableException;
 import minos.generate.Seed;
+import minos.outcome.Headline;
 import minos.report.run.RunReport;
-import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
@@ -207,9 +207,9 @@ public final class RunCommand implements Callable<Integer> {
   private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
     RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
     long startNanos = clock.nanos();
-    RunOutcome outcome;
+    FinishedRun finished;
     try {
-      outcome = new ConsoleTestRun(console, isRepeatable).execute(request);
+      finished = new ConsoleTestRun(console, isRepeatable).execute(request);
     } catch (ClusterFailed e) {
       // A suite that has started this process may skip the case then.
       if (reports.isRequested() && FaultUnavailableException.caused(e)) {
@@ -220,15 +220,15 @@ public final class RunCommand implements Callable<Integer> {
       }
       throw e;
     }
-    onReport.accept(outcome.folder().path());
+    onReport.accept(finished.folder().path());
     if (reports.isRequested()) {
       long wall = clock.nanos() - startNanos;
       reported.add(
-          outcome.info(),
-          CaseRunResultFactory.of(outcome, RunReport.of(outcome), results.folder(), wall));
+          finished.info(),
+          CaseRunResultFactory.of(finished, RunReport.of(finished), results.folder(), wall));
       reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
     }
-    return ExitCode.of(outcome.verdict().validity());
+    return ExitCode.of(finished.outcome().validity());
   }
 
   /** A new seed, short enough to type. */
@@ -269,7 +269,7 @@ public final class RunCommand implements Callable<Integer> {
     RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener);
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
     String checker = first.run().checker().name();
-    RepeatedRunsPrinter text = new RepeatedRunsPrinter(console, VerdictLine.property(checker));
+    RepeatedRunsPrinter text = new RepeatedRunsPrinter(console, Headline.property(checker));
     long startNanos = clock.nanos();
     batch.run(result -> {
       status.clear();

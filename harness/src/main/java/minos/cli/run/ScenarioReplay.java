@@ -17,6 +17,7 @@ import minos.cluster.ClusterFailed;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.hunt.ConfidenceInterval;
+import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
@@ -49,6 +50,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
         runs::stop,
         runs::abandon);
     List<Validity> verdicts = new ArrayList<>();
+    List<List<Finding>> failures = new ArrayList<>();
     List<List<NotTested>> notTested = new ArrayList<>();
     runs.run(result -> {
       console.say(
@@ -66,17 +68,28 @@ record ScenarioReplay(Console console, Scenario scenario) {
                 report -> console.print(TerminalReport.brief(report, console.columns(), true)));
       }
       verdicts.add(result.validity());
+      result
+          .report()
+          .map(report -> report.outcome().distinctFindings())
+          .filter(found -> !found.isEmpty())
+          .ifPresent(failures::add);
       notTested.add(result.attempt().notTested());
     });
-    if (!verdicts.contains(Validity.INVALID)) {
+    if (failures.isEmpty()) {
       NotTestedText.brief(NotTested.commonTo(notTested), "the report of a run")
           .forEach(line -> console.say("  not tested  " + Paint.harmless(line)));
     }
     console.say(
-        summary(
-            Collections.frequency(verdicts, Validity.INVALID),
-            Collections.frequency(verdicts, Validity.VALID),
-            verdicts.size()));
+        summary(failures.size(), Collections.frequency(verdicts, Validity.VALID), verdicts.size()));
+    List<Finding> found = failures.stream().flatMap(List::stream).toList();
+    if (scenario.finding().isPresent()
+        && found.stream().map(Finding::fingerprint).noneMatch(scenario.finding().get()::equals)) {
+      found.stream()
+          .map(Finding::title)
+          .distinct()
+          .forEach(
+              title -> console.say("but it is not the recorded finding: " + Paint.harmless(title)));
+    }
     return ExitCode.of(validity(verdicts, count));
   }
 

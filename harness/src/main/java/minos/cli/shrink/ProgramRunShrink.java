@@ -3,12 +3,13 @@ package minos.cli.shrink;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import minos.check.Checker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.check.Verdicts;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
@@ -18,16 +19,22 @@ import minos.cluster.World;
 import minos.execution.TemporaryResultsFolder;
 import minos.fault.schedule.ScriptText;
 import minos.local.ShellText;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.report.Paint;
+import minos.report.file.RunReportWriter;
+import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RecordedRun;
-import minos.results.RunOutcome;
 import minos.results.Scenario;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
+import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.trust.RunVerdicts;
 import minos.shrink.FailedRun;
 import minos.shrink.RealTrials;
 import minos.shrink.RunSchedule;
@@ -37,44 +44,62 @@ import minos.text.MinosCommandName;
 
 /** Shrinks a run of the user's programs, in processes or containers. */
 record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
-  /** The part of a verdict on the run that names nodes which ended by themselves. */
-  private static final String NODES = "nodes";
 
   /** Returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
     Test test = recorded.testAsFarAsRun();
     Verdict verdict = check(recorded, RunChecker.of(workload, test.workloadOptions()));
-    // Wrong ballast and replicas that differ are not in the history.
-    boolean byClients =
-        verdict.validity() == Validity.INVALID
-            || VerdictJson.validity(recorded.folder()).equals(Optional.of(Validity.INVALID));
-    if (!byClients && !hasDeadNodes(recorded)) {
+    List<Finding> findings =
+        VerdictJson.ofRun(recorded.folder())
+            .orElse(Outcome.EMPTY)
+            .withHistory(verdict, recorded.history().operations())
+            .distinctFindings();
+    if (findings.isEmpty()
+        && VerdictJson.validity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
+      // The check has had less time here than in the run.
+      findings =
+          List.of(Finding.of(RunCheck.HISTORY, true, VerdictJson.reasons(recorded.folder())));
+    }
+    if (findings.isEmpty()) {
       console.complain(
           recorded.folder().path() + " has no violation, so there is nothing to shrink");
       return ExitCode.UNKNOWN;
     }
-    FailedRun<Optional<RunOutcome>> whole =
+    Finding wanted = findings.getFirst();
+    FailedRun<Optional<FinishedRun>> whole =
         new FailedRun<>(
             RunSchedule.of(recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
                 .byRole(system),
             recorded.history(),
-            Verdicts.contradiction(verdict),
-            VerdictJson.wrongBallastNanos(recorded.folder()),
+            ShrinkCandidateRun.contradiction(wanted),
+            ShrinkCandidateRun.moments(wanted, VerdictJson.wrongBallastNanos(recorded.folder())),
             ShrinkCandidateRun.mishaps(recorded.folder(), test),
             Optional.empty());
+    return shrink(recorded, whole, wanted, new RunnableTest(test, workload, system));
+  }
+
+  private int shrink(
+      RecordedRun recorded,
+      FailedRun<Optional<FinishedRun>> whole,
+      Finding wanted,
+      RunnableTest run)
+      throws FileAccessException {
+    SystemUnderTest system = run.system();
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
-    int together = together(system, test.deployment().world());
+    int together = together(system, run.test().deployment().world());
     progress.begin(whole, together);
+    progress.say("keeping the " + Paint.harmless(wanted.title()));
     try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
       ShrinkCandidateRun.Setting setting =
-          new ShrinkCandidateRun.Setting(test, workload, system, files, !byClients);
+          new ShrinkCandidateRun.Setting(
+              run.test(), run.workload(), system, files, wanted, new ConcurrentSkipListMap<>());
       ConsoleTestRun.onInterrupt(
           progress.status(),
           "the smallest run that has failed is kept",
           deadline::bringForward,
           () -> {});
-      RealTrials<Optional<RunOutcome>> trials =
+      RealTrials<Optional<FinishedRun>> trials =
           new RealTrials<>(
               whole,
               !system.clientsSwitchNodes(),
@@ -88,7 +113,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                   whole.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {})
               .run();
       boolean isComplete = !trials.isOver();
-      RealTrials.Result<Optional<RunOutcome>> result = trials.result();
+      RealTrials.Result<Optional<FinishedRun>> result = trials.result();
       progress.end(result.smallest().schedule(), trials.count(), isComplete);
       if (result.repeats() > 0) {
         progress.say(
@@ -96,7 +121,8 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                 .formatted(result.failedRepeats(), result.repeats()));
       }
       progress.say("");
-      Optional<RunOutcome> smallest = result.smallest().recording();
+      reportOthers(setting, recorded.folder().path());
+      Optional<FinishedRun> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(
             "%s remains the smallest run that has failed".formatted(recorded.folder().path()));
@@ -104,14 +130,29 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
       }
       results.prepare(console);
       String how = how(recorded.folder().path(), whole, result);
-      RunOutcome kept = files.keep(smallest.get(), how, results.folder());
+      FinishedRun kept = files.keep(smallest.get(), how, results.folder());
       new ConsoleTestRun(console).report(kept);
-      keepScenario(kept, result);
+      keepScenario(kept, wanted, result);
       return ExitCode.INVALID;
     }
   }
 
-  private void keepScenario(RunOutcome kept, RealTrials.Result<?> result)
+  /** Keeps a run for each other finding that a smaller schedule has had instead. */
+  private void reportOthers(ShrinkCandidateRun.Setting setting, Path original)
+      throws FileAccessException {
+    for (Map.Entry<String, FinishedRun> other : setting.others().entrySet()) {
+      results.prepare(console);
+      FinishedRun kept =
+          setting
+              .files()
+              .keep(other.getValue(), "Found while shrinking " + original + ".", results.folder());
+      console.say("Another finding, the " + Paint.harmless(other.getKey()));
+      console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
+      console.say("");
+    }
+  }
+
+  private void keepScenario(FinishedRun kept, Finding wanted, RealTrials.Result<?> result)
       throws FileAccessException {
     Test test = kept.info().test();
     List<String> story =
@@ -119,7 +160,13 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     kept.folder()
         .write(
             Scenario.FILE,
-            new Scenario(story, test, result.failedRepeats(), result.repeats()).toJson());
+            new Scenario(
+                    story,
+                    test,
+                    result.failedRepeats(),
+                    result.repeats(),
+                    Optional.of(wanted.fingerprint()).filter(any -> wanted.isIdentified()))
+                .toJson());
     console.say("");
     console.say(
         "The scenario%s:"
@@ -131,6 +178,12 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     story.forEach(line -> console.say("  " + line));
     if (result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
       console.say("The names stand for roles, which other nodes may have in a run.");
+    }
+    if (result.failedRepeats() == 0) {
+      console.say(
+          "It has not failed again, so it is no regression test yet; shrink with a larger"
+              + " --budget.");
+      return;
     }
     console.say("Keep it as a regression test, and confirm a fix with it:");
     console.say(
@@ -168,11 +221,5 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     Duration half = Duration.ofNanos(deadline.budgetNanos() / 2);
     Limits limits = new Limits(half, Limits.DEFAULT.memoryBytes());
     return new TimedCheck(limits).check(recorded.history(), checker).verdict();
-  }
-
-  private static boolean hasDeadNodes(RecordedRun recorded) throws FileAccessException {
-    return VerdictJson.ofRun(recorded.folder(), RunVerdicts.RUN).stream()
-        .flatMap(verdict -> verdict.parts().stream())
-        .anyMatch(part -> part.checker().equals(NODES) && part.validity() != Validity.VALID);
   }
 }

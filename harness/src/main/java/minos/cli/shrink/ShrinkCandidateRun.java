@@ -2,9 +2,9 @@ package minos.cli.shrink;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import minos.check.Validity;
-import minos.check.Verdicts;
+import minos.check.Counterexample;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
@@ -12,10 +12,13 @@ import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.execution.TemporaryResultsFolder;
+import minos.history.Operation;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
 import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
-import minos.results.RunOutcome;
 import minos.run.Depth;
 import minos.run.Test;
 import minos.run.Workload;
@@ -24,7 +27,7 @@ import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 
 /** Runs a schedule with all files of a run, and keeps them only if it has failed. */
-final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>> {
+final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
   private final Setting setting;
   private final RunSchedule schedule;
   private final RunExecution execution;
@@ -33,17 +36,19 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
    * What all runs of a shrink have in common.
    *
    * @param pattern the recorded test, for all settings that are not in a schedule
-   * @param byNodes whether a node that ends by itself is the failure, instead of the history
+   * @param wanted the finding that a run must have to count as failed
+   * @param others receives the first run with each other finding, by the title of that
    */
   record Setting(
       Test pattern,
       Workload workload,
       SystemUnderTest system,
       TemporaryResultsFolder files,
-      boolean byNodes) {
+      Finding wanted,
+      Map<String, FinishedRun> others) {
     /** Also for the stored test: without its check of the nodes, a replay would not fail. */
     Test test(RunSchedule schedule) {
-      return schedule.toTest(pattern).checkingNodes(byNodes);
+      return schedule.toTest(pattern).checkingNodes(wanted.kind() == Finding.Kind.CRASH);
     }
   }
 
@@ -61,46 +66,67 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
   }
 
   @Override
-  public Ending<Optional<RunOutcome>> execute() {
-    RunOutcome outcome;
+  public Ending<Optional<FinishedRun>> execute() {
+    FinishedRun finished;
     try {
-      outcome = execution.execute();
+      finished = execution.execute();
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
       return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isCutOff());
     }
-    boolean failed =
-        (setting.byNodes() ? outcome.verdict().parts().getLast() : outcome.verdict()).validity()
-            == Validity.INVALID;
-    if (!failed) {
-      TemporaryResultsFolder.delete(outcome.folder());
+    List<Finding> findings = finished.outcome().distinctFindings();
+    Optional<Finding> same = findings.stream().filter(setting.wanted()::matches).findFirst();
+    if (same.isEmpty()) {
+      if (findings.isEmpty()
+          || execution.isCutOff()
+          || setting.others().containsKey(findings.getFirst().title())) {
+        TemporaryResultsFolder.delete(finished.folder());
+      } else {
+        setting.others().put(findings.getFirst().title(), finished);
+      }
       return execution.isCutOff() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();
     }
-    RunSchedule executed = schedule.executed(outcome.history());
+    RunSchedule executed = schedule.executed(finished.history());
     return new Ending.Failed<>(
         new FailedRun<>(
             executed,
-            outcome.history(),
-            setting.byNodes() ? List.of() : Verdicts.contradiction(outcome.verdict()),
-            outcome.coverage().depth().ballast().contradiction().stream()
-                .map(Depth.Answer::nanos)
-                .toList(),
-            mishaps(outcome.folder(), setting.pattern()),
-            Optional.of(of(executed, outcome))));
+            finished.history(),
+            contradiction(same.get()),
+            moments(
+                same.get(),
+                finished.coverage().depth().ballast().contradiction().stream()
+                    .map(Depth.Answer::nanos)
+                    .toList()),
+            mishaps(finished.folder(), setting.pattern()),
+            Optional.of(of(executed, finished))));
   }
 
   /**
    * Returns the outcome with a test that has only the executed operations and faults, so that a
    * repetition does the same.
    */
-  private RunOutcome of(RunSchedule executed, RunOutcome outcome) {
-    return new RunOutcome(
-        outcome.folder(),
-        outcome.info().of(setting.test(executed)),
-        outcome.history(),
-        outcome.verdict(),
-        outcome.faults(),
-        outcome.coverage(),
-        outcome.checkNanos());
+  private FinishedRun of(RunSchedule executed, FinishedRun finished) {
+    return new FinishedRun(
+        finished.folder(),
+        finished.info().of(setting.test(executed)),
+        finished.history(),
+        finished.outcome(),
+        finished.faults(),
+        finished.coverage(),
+        finished.checkNanos());
+  }
+
+  /** The operations of the history that show a finding. */
+  static List<Operation> contradiction(Finding finding) {
+    return finding.check() == RunCheck.HISTORY
+        ? finding.evidence().counterexample().map(Counterexample::core).orElse(List.of())
+        : List.of();
+  }
+
+  /** When a finding showed that is not in the history. */
+  static List<Long> moments(Finding finding, List<Long> ofBallast) {
+    return finding.check() == RunCheck.BALLAST
+        ? ofBallast
+        : finding.evidence().nanos().stream().map(nanos -> Math.max(0, nanos)).boxed().toList();
   }
 
   /** Messages that were lost, duplicated or late; none if the log cannot be read. */

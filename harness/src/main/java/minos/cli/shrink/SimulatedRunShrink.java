@@ -11,8 +11,8 @@ import minos.cluster.SystemUnderTest;
 import minos.execution.RunRequest;
 import minos.hunt.BugDetector;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RecordedRun;
-import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailureReproducer;
@@ -52,12 +52,12 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     boolean seenByClients = found.get().failing().detector() == BugDetector.HISTORY;
     Test last = least.toTest(test).checkingNodes(!seenByClients);
     ConsoleTestRun smallest = new ConsoleTestRun(console);
-    RunOutcome outcome =
+    FinishedRun finished =
         smallest
             .executeWithoutReport(RunRequest.of(last, workload, system, results.folder()))
             .shrunk(ScheduleSizeText.shrunkFrom(recorded.folder().path(), found.get().schedule()));
-    smallest.report(outcome);
-    return ExitCode.of(outcome.verdict().validity());
+    smallest.report(finished);
+    return ExitCode.of(finished.outcome().validity());
   }
 
   private RunSchedule smallest(FailureReproducer.Reproduction found) {

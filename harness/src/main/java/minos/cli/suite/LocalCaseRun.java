@@ -13,7 +13,7 @@ import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.run.RunOptions;
 import minos.run.RunResult;
 import minos.run.RunStatus;
@@ -58,9 +58,9 @@ final class LocalCaseRun implements CaseRun {
   public CaseRunResult execute() throws FileAccessException {
     long startNanos = clock.nanos();
     try {
-      RunOutcome outcome = run.execute();
-      RunReport report = CaseRunResultFactory.writeReport(outcome);
-      return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - startNanos);
+      FinishedRun finished = run.execute();
+      RunReport report = CaseRunResultFactory.writeReport(finished);
+      return CaseRunResultFactory.of(finished, report, results, clock.nanos() - startNanos);
     } catch (ClusterFailed | RuntimeException e) {
       return CaseRunResultFactory.of(e, clock.nanos() - startNanos);
     }

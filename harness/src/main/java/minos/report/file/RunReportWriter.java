@@ -20,8 +20,8 @@ import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
-import minos.results.RunOutcome;
 
 /** Writes the reports of a run into its folder. */
 public final class RunReportWriter {
@@ -33,9 +33,9 @@ public final class RunReportWriter {
    * Writes {@code report.html} and {@code figures.json}, and {@code counterexample.*} for a
    * contradiction.
    */
-  public static RunReport write(RunOutcome outcome) throws FileAccessException {
-    RunFolder folder = outcome.folder();
-    RunReport outside = RunReport.of(outcome);
+  public static RunReport write(FinishedRun finished) throws FileAccessException {
+    RunFolder folder = finished.folder();
+    RunReport outside = RunReport.of(finished);
     RunReport report =
         outside.withContext(NodeActivity.of(outside), EarlierOccurrences.of(outside));
     if (report.contradiction().isPresent()) {
@@ -51,9 +51,9 @@ public final class RunReportWriter {
   }
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
-  public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
-    RunReport report = RunReport.of(outcome);
-    outcome.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
+  public static RunReport writeFigures(FinishedRun finished) throws FileAccessException {
+    RunReport report = RunReport.of(finished);
+    finished.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
     return report;
   }
 
@@ -80,7 +80,7 @@ public final class RunReportWriter {
   private static List<String> linked(Path folder) throws FileAccessException {
     return FileAccessException.readOrThrow(folder, Folders::files).stream()
         .map(file -> folder.relativize(file).toString().replace('\\', '/'))
-        .filter(file -> !file.startsWith("."))
+        .filter(file -> !file.startsWith(".") && !file.startsWith("data/"))
         .sorted()
         .limit(LINKED_MAX)
         .toList();

@@ -26,6 +26,7 @@ public final class HtmlReport {
     MarkupWriter markup = Html.page(title, PageScript.REPORT, "");
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
+    FindingSection.write(markup, run);
     StorySection.write(markup, run);
     Optional<String> file =
         Optional.of(RunReport.COUNTEREXAMPLE).filter(run.surroundings().files()::contains);
@@ -48,7 +49,7 @@ public final class HtmlReport {
   }
 
   private static void clocks(MarkupWriter markup, RunReport run) {
-    List<ClockOffsets> offsets = ClockOffsets.of(run.outcome().history());
+    List<ClockOffsets> offsets = ClockOffsets.of(run.finished().history());
     if (offsets.isEmpty()) {
       return;
     }

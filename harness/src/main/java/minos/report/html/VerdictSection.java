@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.cluster.KnownBug;
 import minos.local.ShellText;
+import minos.outcome.StoreFailure;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.EarlierOccurrences;
 import minos.report.run.RunReport;
@@ -30,7 +30,7 @@ final class VerdictSection {
   private VerdictSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
-    Validity validity = run.verdict().validity();
+    Validity validity = run.outcome().validity();
     String look = validity.name().toLowerCase(Locale.ROOT);
     markup.open("header", "class", "verdict " + look).open("h1");
     markup.leaf("span", VerdictLine.verdict(run), "class", "word");
@@ -64,7 +64,7 @@ final class VerdictSection {
                 moment(run.info().started()),
                 Durations.label(run.test().time()),
                 run.test().deployment().world().label(),
-                Durations.readable(run.outcome().checkNanos()),
+                Durations.readable(run.finished().checkNanos()),
                 run.verdict().checker(),
                 run.secondOpinion().map("; "::concat).orElse("")),
         "class",
@@ -134,9 +134,11 @@ final class VerdictSection {
     commands.put("start in", "cd " + started);
     commands.put("repeat", run.info().repeatCommand(run.folder()));
     commands.put("check again", MinosCommandName.get() + " check " + folder);
-    Optional<StoreFailure> failure = StoreFailure.in(run.verdict());
-    boolean isInvalid = run.verdict().validity() == Validity.INVALID;
-    if (isInvalid && !failure.equals(Optional.of(StoreFailure.DID_NOT_RECOVER))) {
+
+    boolean isInvalid = run.outcome().validity() == Validity.INVALID;
+    if (run.test().isSimulated()
+        ? isInvalid && !run.outcome().failure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER))
+        : !run.outcome().findings().isEmpty()) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
     StoreFailureTrace.command(run)

@@ -8,10 +8,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.fault.FaultRecord;
+import minos.outcome.RunCheck;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.results.logs.LeadershipReader;
 import minos.results.logs.NodeLogs;
 import minos.trace.TracedNodeEvent;
@@ -35,20 +36,23 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
    * @param run the report so far
    */
   public static NodeActivity of(RunReport run) throws FileAccessException {
-    RunOutcome outcome = run.outcome();
+    FinishedRun finished = run.finished();
     List<String> names = run.test().nodeNames();
     List<TracedNodeEvent> leadership =
         TracedNodeEvent.in(
-            LeadershipReader.of(outcome.folder(), outcome.info(), outcome.history()));
+            LeadershipReader.of(finished.folder(), finished.info(), finished.history()));
     List<NodeStates> nodes =
-        NodeStates.of(names, outcome.faults(), leadership, run.spans(), run.end());
-    if (run.verdict().validity() == Validity.VALID) {
+        NodeStates.of(names, finished.faults(), leadership, run.spans(), run.end()).stream()
+            .map(node ->
+                node.withCrashes(run.outcome().foundBy(RunCheck.NODES), run.spans(), run.end()))
+            .toList();
+    if (run.outcome().validity() == Validity.VALID) {
       return new NodeActivity(nodes, List.of(), 0);
     }
     OptionalLong failure = StoreFailureTrace.startNanos(run);
     long seen = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
     long from = run.contradiction().map(Story::start).orElse(run.end());
-    NodeLogs logs = NodeLogs.of(outcome.folder(), outcome.info(), outcome.history());
+    NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         failure.isPresent()
             ? logs.between(failure.getAsLong() - AROUND_NANOS, run.end() + AROUND_NANOS)
@@ -58,7 +62,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
         failure.isPresent()
             ? List.of(failure.getAsLong())
             : moments(
-                outcome.faults(),
+                finished.faults(),
                 run.contradiction().map(Contradiction::core).orElse(List.of()),
                 from,
                 seen);

@@ -6,11 +6,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.Grudge;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
 import minos.history.Op;
+import minos.outcome.Finding;
 import minos.report.picture.OperationSpan;
 import minos.trace.TracedNodeEvent;
 
@@ -59,6 +61,26 @@ public record NodeStates(String node, List<StatePeriod> periods) {
       lines.add(new NodeStates(node, List.copyOf(periods)));
     }
     return lines;
+  }
+
+  /** A copy in which it is down from each of its crashes until it answers a client again. */
+  NodeStates withCrashes(List<Finding> crashes, List<OperationSpan> spans, long end) {
+    List<StatePeriod> down =
+        crashes.stream()
+            .map(Finding::evidence)
+            .filter(crash -> crash.node().equals(Optional.of(node)))
+            .flatMapToLong(crash -> crash.nanos().stream())
+            .mapToObj(nanos ->
+                untilServing(
+                    node,
+                    new StatePeriod(
+                        State.DOWN, nanos, Math.max(nanos, end) + 1, node + " has exited"),
+                    spans))
+            .toList();
+    Stream<StatePeriod> others =
+        periods.stream()
+            .map(period -> period.state() == State.LEADS ? untilDown(period, down) : period);
+    return new NodeStates(node, Stream.concat(others, down.stream()).toList());
   }
 
   /** Its states at a moment, in a few words. */

@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
 import minos.check.proof.Reason;
-import minos.check.proof.Reasons;
 import minos.history.History;
+import minos.outcome.Doubt;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
 import minos.report.VerdictReasons;
@@ -20,10 +23,9 @@ import minos.report.picture.OperationSpan;
 import minos.report.statistics.Availability;
 import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
+import minos.results.FinishedRun;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.run.Test;
-import minos.run.trust.RunVerdicts;
 
 /**
  * Everything that a report shows about a run.
@@ -32,7 +34,7 @@ import minos.run.trust.RunVerdicts;
  * @param faultPeriods the faults, ordered by request time
  */
 public record RunReport(
-    RunOutcome outcome,
+    FinishedRun finished,
     Optional<Contradiction> contradiction,
     List<OperationSpan> spans,
     List<FaultPeriod> faultPeriods,
@@ -54,20 +56,20 @@ public record RunReport(
       List<String> files, NodeActivity nodeActivity, EarlierOccurrences earlierOccurrences) {}
 
   /** Creates the report without reading or writing a file. */
-  public static RunReport of(RunOutcome outcome) {
-    History history = outcome.history();
+  public static RunReport of(FinishedRun finished) {
+    History history = finished.history();
     List<OperationSpan> spans = OperationSpan.of(history);
     OperationStatistics statistics = OperationStatistics.of(spans);
     long end = history.ops().isEmpty() ? 0 : history.ops().getLast().time();
     List<FaultPeriod> periods =
-        outcome.faults().stream().map(fault -> FaultPeriod.of(fault, end)).toList();
+        finished.faults().stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
-        outcome,
-        Contradiction.of(outcome.verdict()),
+        finished,
+        Contradiction.of(finished.verdict()),
         spans,
         periods,
         statistics,
-        ReplicationStatistics.of(outcome.info(), statistics, spans),
+        ReplicationStatistics.of(finished.info(), statistics, spans),
         new Availability(spans, periods),
         new Surroundings(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
@@ -85,20 +87,31 @@ public record RunReport(
 
   private RunReport with(Surroundings others) {
     return new RunReport(
-        outcome, contradiction, spans, faultPeriods, statistics, replication, availability, others);
+        finished,
+        contradiction,
+        spans,
+        faultPeriods,
+        statistics,
+        replication,
+        availability,
+        others);
   }
 
   /** The folder of the run, as the user would type it. */
   public String folder() {
-    return outcome.folder().path().toString();
+    return finished.folder().path().toString();
+  }
+
+  public Outcome outcome() {
+    return finished.outcome();
   }
 
   public Verdict verdict() {
-    return outcome.verdict();
+    return finished.verdict();
   }
 
   public RunInfo info() {
-    return outcome.info();
+    return finished.info();
   }
 
   public Test test() {
@@ -119,10 +132,11 @@ public record RunReport(
       return List.of();
     }
     Set<String> ofRun =
-        verdict().parts().stream()
-            .filter(part -> part.checker().equals(RunVerdicts.RUN))
-            .filter(part -> part.validity() == Validity.UNKNOWN)
-            .flatMap(part -> Reasons.in(part.reasons()).stream())
+        Stream.concat(
+                outcome().findings().stream()
+                    .filter(it -> !it.isViolation())
+                    .flatMap(it -> it.reasons().stream()),
+                outcome().doubts().stream().map(Doubt::reason))
             .map(this::timed)
             .map(Paint::harmless)
             .collect(Collectors.toSet());
@@ -150,6 +164,15 @@ public record RunReport(
             ? flaw + " was never reached: no node behaved differently from a correct one"
             : String.format(
                 Locale.ROOT, "%s was reached %,d times, undetected", flaw, deviations.getAsLong()));
+  }
+
+  /** The findings that servers have shown, by a crash, a report or their stacks. */
+  public List<Finding> serverFindings() {
+    return outcome().distinctFindings().stream()
+        .filter(it ->
+            it.kind() != Finding.Kind.CONTRADICTION
+                && (it.isIdentified() || !it.evidence().report().isEmpty()))
+        .toList();
   }
 
   /** How the verdict of Knossos compares, if it checked the history, too. */

@@ -1,13 +1,12 @@
 package minos.report.run;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import minos.check.StoreFailure;
 import minos.history.Op;
 import minos.local.ShellText;
+import minos.outcome.Finding;
 import minos.report.FaultPeriod;
 import minos.report.picture.OperationSpan;
 import minos.text.MinosCommandName;
@@ -24,7 +23,7 @@ public final class StoreFailureTrace {
   public static Optional<String> command(RunReport run) {
     Duration start = Duration.ofSeconds(Duration.ofNanos(startNanos(run).orElse(0)).toSeconds());
     String from = start.isZero() ? "" : " --from " + Durations.label(start);
-    return StoreFailure.in(run.verdict())
+    return failure(run)
         .map(failure -> MinosCommandName.get() + " trace " + ShellText.word(run.folder()) + from);
   }
 
@@ -33,13 +32,26 @@ public final class StoreFailureTrace {
    * that is unknown.
    */
   static OptionalLong startNanos(RunReport run) {
-    return StoreFailure.in(run.verdict())
-        .map(failure ->
-            switch (failure) {
-              case DID_NOT_RECOVER -> OptionalLong.of(lastServed(run));
-              case SERVER_FAILED -> lastAnswerOfFailedServer(run);
-            })
-        .orElseGet(OptionalLong::empty);
+    return failure(run).map(finding -> startNanos(run, finding)).orElseGet(OptionalLong::empty);
+  }
+
+  private static Optional<Finding> failure(RunReport run) {
+    return run.outcome().distinctFindings().stream()
+        .findFirst()
+        .filter(finding ->
+            run.outcome().failure().isPresent() || finding.evidence().node().isPresent());
+  }
+
+  private static OptionalLong startNanos(RunReport run, Finding finding) {
+    if (finding.evidence().nanos().isPresent()) {
+      return OptionalLong.of(Math.max(0, finding.evidence().nanos().getAsLong()));
+    }
+    // Without the time of an exit, the last success at that server comes nearest.
+    return finding
+        .evidence()
+        .node()
+        .map(node -> lastOk(run.spans().stream().filter(span -> span.node().equals(node))))
+        .orElseGet(() -> OptionalLong.of(lastServed(run)));
   }
 
   /**
@@ -51,19 +63,6 @@ public final class StoreFailureTrace {
     long lastFault =
         run.faultPeriods().stream().mapToLong(FaultPeriod::from).max().orElse(Long.MAX_VALUE);
     return Math.min(lastOk, lastFault);
-  }
-
-  /**
-   * The time of the last success at the server that failed, since nobody records when it did; empty
-   * if it never served a client.
-   */
-  private static OptionalLong lastAnswerOfFailedServer(RunReport run) {
-    return StoreFailure.SERVER_FAILED.reasonIn(run.verdict()).stream()
-        .flatMap(reason -> Arrays.stream(reason.split("\\W+")))
-        .filter(run.test().nodeNames()::contains)
-        .findFirst()
-        .map(node -> lastOk(run.spans().stream().filter(span -> span.node().equals(node))))
-        .orElseGet(OptionalLong::empty);
   }
 
   private static OptionalLong lastOk(Stream<OperationSpan> spans) {

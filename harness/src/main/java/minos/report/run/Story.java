@@ -55,7 +55,7 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
    */
   public static Story of(RunReport run, int eventsMax) {
     return of(
-        run.timeline(), run.outcome().coverage().depth().ballast().contradiction(), eventsMax);
+        run.timeline(), run.finished().coverage().depth().ballast().contradiction(), eventsMax);
   }
 
   /**

@@ -28,7 +28,7 @@ public final class CoverageText {
 
   /** Empty if no operation succeeded. */
   public static List<String> of(RunReport run) {
-    Coverage coverage = run.outcome().coverage();
+    Coverage coverage = run.finished().coverage();
     if (coverage.total().reads() + coverage.total().changes() == 0) {
       return List.of();
     }
@@ -56,8 +56,8 @@ public final class CoverageText {
 
   /** The limits of a verdict; empty for a violation, which stands whatever else was left out. */
   public static List<String> notTested(RunReport run) {
-    List<NotTested> entries = run.outcome().coverage().notTested();
-    return run.verdict().validity() == Validity.INVALID
+    List<NotTested> entries = run.finished().coverage().notTested();
+    return run.outcome().validity() == Validity.INVALID
         ? List.of()
         : NotTestedText.brief(entries, "verdict.json");
   }

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.proof.Reasons;
 import minos.local.ShellText;
+import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.picture.Contradiction;
@@ -37,8 +38,9 @@ public final class TerminalReport {
     List<String> lines = new ArrayList<>();
     String word = VerdictLine.verdict(run);
     lines.add(
-        paint.verdict(run.verdict().validity(), word) + Paint.harmless(VerdictLine.details(run)));
+        paint.verdict(run.outcome().validity(), word) + Paint.harmless(VerdictLine.details(run)));
     lines.addAll(labelled("why", run.proof(), columns));
+    lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
     run.contradiction()
         .ifPresentOrElse(
@@ -75,10 +77,18 @@ public final class TerminalReport {
   /** Formats a short report, for one of many runs: reasons, folder and command. */
   public static String brief(RunReport run, int columns, boolean isRepeatable) {
     List<String> lines = new ArrayList<>(labelled("why", run.proof(), columns));
+    lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
     lines.addAll(labelled("also", run.doubts(), columns));
     lines.addAll(folderAndCommands(run, isRepeatable));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  private static List<String> findings(RunReport run, int columns) {
+    return labelled(
+        "finding",
+        run.serverFindings().stream().map(Finding::title).map(Paint::harmless).toList(),
+        columns);
   }
 
   private static List<String> knownBug(RunReport run) {

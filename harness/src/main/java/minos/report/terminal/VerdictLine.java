@@ -1,16 +1,11 @@
 package minos.report.terminal;
 
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import minos.check.StoreFailure;
 import minos.check.Validity;
-import minos.check.Verdict;
-import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
-import minos.cluster.LogLines;
 import minos.fault.Fault;
+import minos.outcome.Headline;
 import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
@@ -25,8 +20,6 @@ import minos.run.Test;
 public final class VerdictLine {
   private static final int PROGRAM_MAX = 30;
 
-  private static final String LINEARIZABLE = "linearizable";
-
   private VerdictLine() {}
 
   static String of(RunReport run) {
@@ -34,46 +27,16 @@ public final class VerdictLine {
   }
 
   public static String verdict(RunReport run) {
-    return StoreFailure.in(run.verdict())
-        .map(failure -> failure.words().toUpperCase(Locale.ROOT))
-        .orElseGet(() ->
-            verdict(
-                run.verdict().validity(),
-                isOnlyAboutLogs(run.verdict()) ? "valid" : property(run.verdict().checker())));
-  }
-
-  /** A forbidden line says nothing about what clients saw. */
-  private static boolean isOnlyAboutLogs(Verdict verdict) {
-    return verdict.parts().stream()
-        .filter(part -> part.validity() == Validity.INVALID)
-        .map(Verdict::checker)
-        .toList()
-        .equals(List.of(LogLines.CHECK));
+    return run.outcome().headline().words();
   }
 
   public static String verdict(Validity validity) {
-    return verdict(validity, LINEARIZABLE);
+    return verdict(validity, Headline.LINEARIZABLE);
   }
 
-  /**
-   * The property that a checker verifies: the consistency model after which it is named, otherwise
-   * {@code valid}.
-   */
-  public static String property(String checker) {
-    boolean known = checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
-    return known ? checker : "valid";
-  }
-
-  /**
-   * @param property that a valid history has
-   */
+  /** See {@link Headline#of}. */
   public static String verdict(Validity validity, String property) {
-    String name = property.toUpperCase(Locale.ROOT);
-    return switch (validity) {
-      case VALID -> name;
-      case UNKNOWN -> "UNKNOWN";
-      case INVALID -> "NOT " + name;
-    };
+    return Headline.of(validity, property).words();
   }
 
   /** The line without its first part, the verdict. */
@@ -111,7 +74,7 @@ public final class VerdictLine {
    * Whether the history was too long for the heap, so that its verdict comes from the live check.
    */
   private static boolean isNotLoaded(RunReport run) {
-    return run.statistics().ops() == 0 && run.verdict().validity() != Validity.UNKNOWN;
+    return run.statistics().ops() == 0 && run.outcome().validity() != Validity.UNKNOWN;
   }
 
   /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.check.StoreFailure;
+import minos.outcome.StoreFailure;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
 import minos.suite.FailureGroup;
@@ -161,7 +161,7 @@ public final class HtmlSummary {
     }
     return found.contains(Optional.of(StoreFailure.DID_NOT_RECOVER))
         ? "the store did not recover"
-        : "a server failed by itself";
+        : "a server failed";
   }
 
   /**

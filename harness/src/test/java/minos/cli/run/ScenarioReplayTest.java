@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import minos.cli.Console;
 import minos.cli.TestCommandLine;
 import minos.results.Scenario;
@@ -93,6 +94,6 @@ class ScenarioReplayTest {
   }
 
   private static Scenario scenario(int failedOfTen) {
-    return new Scenario(List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10);
+    return new Scenario(List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10, Optional.empty());
   }
 }

@@ -9,11 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.check.Limits;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Certificate;
@@ -27,15 +27,19 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.outcome.Doubt;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.results.SoftwareVersions;
 import minos.run.ClientPlan;
 import minos.run.Coverage;
 import minos.run.FaultSelection;
 import minos.run.Test;
-import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 
 /** Reports of invented runs, for tests. */
@@ -121,8 +125,9 @@ public final class SampleReports {
     story.add(30_000, 1, Op.Type.FAIL, "read", null, Map.of("error", "no leader"));
     List<String> reasons = List.of("Final reads did not succeed within 10.0 s.");
     return report(
+        INFO,
         new History(story.ops),
-        StoreFailure.DID_NOT_RECOVER.verdict(Validity.INVALID, "run", reasons),
+        Outcome.EMPTY.withFindings(List.of(Finding.of(RunCheck.RECOVERY, true, reasons))),
         List.of(partition()));
   }
 
@@ -133,11 +138,8 @@ public final class SampleReports {
         List.of(
             "Node failed without an injected fault: n1 exited.",
             "The machine was overloaded, which may explain this: load 40 on 2 processors.");
-    Verdict run = new Verdict(Validity.UNKNOWN, RunVerdicts.RUN, doubts, List.of());
-    List<String> reasons = new ArrayList<>(sure.verdict().reasons());
-    reasons.addAll(doubts);
-    Verdict both =
-        new Verdict(Validity.INVALID, "linearizable", reasons, List.of(sure.verdict(), run));
+    Outcome both =
+        sure.outcome().withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.INDEPENDENT, doubts));
     return report(
         sure.info(),
         new History(
@@ -159,10 +161,13 @@ public final class SampleReports {
     story.add(29_000, 1, Op.Type.INVOKE, "read", null, Map.of());
     story.add(30_000, 1, Op.Type.OK, "read", 3, Map.of("node", "n1"));
     List<String> reasons = List.of("Node failed without an injected fault: n2 exited: lost n1.");
+    Finding crash =
+        Finding.of(RunCheck.NODES, false, reasons)
+            .with(
+                Signature.of("lost n1", List.of("follow")),
+                Finding.Evidence.at("n2", OptionalLong.empty(), "panic: lost n1"));
     return report(
-        new History(story.ops),
-        StoreFailure.SERVER_FAILED.verdict(Validity.UNKNOWN, "run", reasons),
-        List.of());
+        INFO, new History(story.ops), Outcome.EMPTY.withFindings(List.of(crash)), List.of());
   }
 
   /**
@@ -254,12 +259,17 @@ public final class SampleReports {
 
   private static RunReport report(
       RunInfo info, History history, Verdict verdict, List<FaultRecord> faults) {
+    return report(info, history, Outcome.EMPTY.withHistory(verdict, history.operations()), faults);
+  }
+
+  private static RunReport report(
+      RunInfo info, History history, Outcome outcome, List<FaultRecord> faults) {
     return RunReport.of(
-            new RunOutcome(
+            new FinishedRun(
                 new RunFolder(Path.of("results/raft-kv-register/20261121T070000.000")),
                 info,
                 history,
-                verdict,
+                outcome,
                 faults,
                 Coverage.NONE,
                 12 * MILLI))

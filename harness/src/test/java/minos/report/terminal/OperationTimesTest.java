@@ -18,11 +18,11 @@ import minos.check.proof.Reference.Position;
 import minos.history.Columns;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Outcome;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.report.run.OperationTimes;
 import minos.report.run.SampleReports;
-import minos.run.trust.RunVerdicts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -123,7 +123,9 @@ class OperationTimesTest {
     Verdict part = Verdicts.invalid("key 1", Reason.of("process 2 wrote 4", position(2, 3, "")));
 
     Verdict whole =
-        RunVerdicts.combine(Verdict.of("all", List.of(part)), Verdict.unknown("run", "Stopped."));
+        Outcome.aborted("Stopped.")
+            .withHistory(Verdict.of("all", List.of(part)), List.of())
+            .verdict();
 
     assertEquals(List.of("key 1: process 2 wrote 4 (ops 2-3)", "Stopped."), whole.reasons());
     assertEquals(

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import minos.check.Verdict;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.history.History;
+import minos.outcome.Outcome;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOutcome;
 import minos.run.Coverage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -46,14 +46,14 @@ class VerdictLineTest {
             same.time(),
             same.seed());
     RunInfo info = SampleReports.INFO.of(test).ofStore(store);
-    Verdict valid = Verdict.valid("linearizable");
+
     return VerdictLine.of(
         RunReport.of(
-            new RunOutcome(
+            new FinishedRun(
                 new RunFolder(Path.of("")),
                 info,
                 new History(List.of()),
-                valid,
+                Outcome.EMPTY,
                 List.of(),
                 Coverage.NONE,
                 0)));

@@ -293,6 +293,14 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
+  @Override
+  public Map<String, Path> remains() {
+    Map<String, Path> folders = new TreeMap<>();
+    nodes.forEach(
+        node -> node.readableData().ifPresent(folder -> folders.put(node.name(), folder)));
+    return folders;
+  }
+
   /** Describes how to inspect and how to remove a kept cluster. */
   @Override
   public List<String> howToReach() {

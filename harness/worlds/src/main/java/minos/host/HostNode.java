@@ -13,6 +13,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
 import minos.cluster.NodeClock;
 import minos.cluster.Saboteur;
+import minos.cluster.ServerExit;
 import minos.host.ServerProcess.Signal;
 import minos.host.disk.LoopDiskSaboteur;
 import minos.time.Polling;
@@ -25,7 +26,7 @@ public class HostNode implements ServerNode {
 
   private final Host host;
   private final ServerProcess process;
-  private final List<String> deaths = new CopyOnWriteArrayList<>();
+  private final List<ServerExit> deaths = new CopyOnWriteArrayList<>();
   private Optional<StartListener> listener = Optional.empty();
   private Optional<Saboteur> saboteur = Optional.empty();
   private Optional<LoopDiskSaboteur> ownDisk = Optional.empty();
@@ -215,6 +216,12 @@ public class HostNode implements ServerNode {
     return List.of();
   }
 
+  @Override
+  public String dumpStacks() throws FaultNotInjected {
+    expectEnd();
+    return StackDumper.dump(process, localProcesses());
+  }
+
   /** The exit code and the last error of the process. */
   public String howItEnded() {
     return howItEnded("");
@@ -244,10 +251,10 @@ public class HostNode implements ServerNode {
    * The first exit of this node that no fault explains, with its last output; empty if there was
    * none.
    */
-  public synchronized Optional<String> death() throws FaultNotInjected {
+  public synchronized Optional<ServerExit> death() throws FaultNotInjected {
     noteDeath();
     String more = deaths.size() < 2 ? "" : "; it exited %d times".formatted(deaths.size());
-    return deaths.stream().findFirst().map(first -> first + more);
+    return deaths.stream().findFirst().map(first -> first.describedAs(first.sentence() + more));
   }
 
   private synchronized void noteDeath() throws FaultNotInjected {
@@ -255,7 +262,14 @@ public class HostNode implements ServerNode {
       deathNoted = true;
       String how = howItEnded(starts > 1 ? " after a restart" : "");
       if (expectedExit.filter(it -> it.matcher(how).find()).isEmpty()) {
-        deaths.add(how);
+        deaths.add(
+            new ServerExit(
+                name(),
+                how,
+                process.fate(),
+                process.exitNanos(),
+                deaths.isEmpty() ? process.recentOutput() : "",
+                ""));
       }
     }
   }

@@ -1,5 +1,6 @@
 package minos.host;
 
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
@@ -13,7 +14,8 @@ public interface ServerProcess {
     KILL,
     TERM,
     STOP,
-    CONT
+    CONT,
+    QUIT
   }
 
   /** Starts the server, which is down, with the address and the data that it had. */
@@ -33,6 +35,11 @@ public interface ServerProcess {
   /** How it ended: {@code exited with code 1}. */
   String fate();
 
+  /** When it ended, by {@link minos.time.RealTime#systemNanos}; empty if that is unknown. */
+  default OptionalLong exitNanos() {
+    return OptionalLong.empty();
+  }
+
   /** Whether it has ended with the exit code 0. */
   default boolean hasSucceeded() {
     return false;
@@ -43,6 +50,9 @@ public interface ServerProcess {
 
   /** See {@link Node#followOutput}. */
   void followOutput(Consumer<String> listener);
+
+  /** The end of its output, long enough for the stacks of all threads. */
+  String recentOutput();
 
   /** See {@link Node#lastWords()}. */
   String lastWords();

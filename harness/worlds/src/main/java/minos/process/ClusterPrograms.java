@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.ServerExit;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.ParallelTasks;
 import minos.host.ServerNode;
@@ -168,6 +169,18 @@ public final class ClusterPrograms implements AutoCloseable {
 
   public List<String> diagnoses() {
     return nodes.stream().flatMap(node -> node.diagnosis().stream()).toList();
+  }
+
+  public List<ServerExit> exits() {
+    return nodes.stream().flatMap(node -> node.exits().stream()).toList();
+  }
+
+  /** The core dumps by their names. */
+  public Map<String, Path> cores() {
+    return nodes.stream()
+        .map(node -> outputFiles.core(node.name()))
+        .filter(Files::exists)
+        .collect(Collectors.toMap(core -> core.getFileName().toString(), core -> core));
   }
 
   public void copyOutput(Path target) throws IOException {

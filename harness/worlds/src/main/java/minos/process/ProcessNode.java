@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
+import minos.cluster.ServerExit;
 import minos.cluster.StoredFiles;
 import minos.cluster.SystemCalls;
 import minos.host.ServerNode;
@@ -40,6 +41,7 @@ final class ProcessNode implements ServerNode {
   /** The protocol violations of all programs that this node has run. */
   private final ProtocolViolations violations = new ProtocolViolations();
 
+  private final ProcessDiagnostics diagnostics;
   private final VdsoClock clock;
   private final Optional<SupervisedServer> supervised;
 
@@ -49,7 +51,7 @@ final class ProcessNode implements ServerNode {
   private boolean mayEnd;
   private boolean mayFinish;
   private int crashes;
-  private int starts;
+
   private Optional<Pattern> expectedExit = Optional.empty();
   private volatile boolean lost;
 
@@ -61,6 +63,7 @@ final class ProcessNode implements ServerNode {
     this.output = output;
     this.name = name;
     this.launcher = launcher;
+    this.diagnostics = new ProcessDiagnostics(name, outputFiles);
     this.outputFiles = outputFiles;
     this.clock = new VdsoClock(name, this::recentProcesses);
     this.supervised = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
@@ -98,9 +101,10 @@ final class ProcessNode implements ServerNode {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram begin() throws FaultNotInjected {
     try {
+      diagnostics.beforeStart();
       RunningProgram begun = launcher.launch(name, violations);
       current = begun;
-      starts++;
+
       shouldRun = true;
       return begun;
     } catch (IOException e) {
@@ -131,6 +135,8 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
+    rememberCrash(); // or the kill would hide it
+
     end();
     requireSilent();
   }
@@ -165,6 +171,7 @@ final class ProcessNode implements ServerNode {
   public void stop() throws FaultNotInjected {
     RunningProgram stopping;
     synchronized (this) {
+      rememberCrash();
       shouldRun = false;
       stopping = current;
     }
@@ -291,16 +298,9 @@ final class ProcessNode implements ServerNode {
     output.follow(name, listener);
   }
 
-  /** The last output of the program, with its exit code if it has ended. */
   @Override
   public synchronized String lastWords() {
-    if (current == null) {
-      return "";
-    }
-    String words = outputFiles.lastOutput(name);
-    return current.program().fate()
-        + (starts > 1 && state() == State.GONE ? " after a restart" : "")
-        + (words.isEmpty() ? " without any output" : "; last output: " + words);
+    return current == null ? "" : diagnostics.lastWords(current.program());
   }
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
@@ -319,12 +319,12 @@ final class ProcessNode implements ServerNode {
   /** Records why the program ended by itself, before it is started again. */
   private synchronized void rememberCrash() {
     if (isDead() && wasEndedBySupervisor()) {
-      LOG.warn(
-          "{} is restarted, since a call that waited for Minos failed with EINTR: it {}",
-          name,
-          lastWords());
-    } else if (hasFailed() && crashes++ == 0) {
-      violations.add(lastWords() + "; it was restarted");
+      LOG.warn("{} got EINTR in a call that waited for Minos, and {}", name, lastWords());
+    } else if (current != null && hasFailed()) {
+      diagnostics.addCrash(current.program());
+      if (crashes++ == 0) {
+        violations.add(lastWords() + "; it was restarted");
+      }
     }
   }
 
@@ -360,6 +360,19 @@ final class ProcessNode implements ServerNode {
     return violation.isPresent() || died
         ? Optional.of(name + " " + violation.map(it -> it + "; it ").orElse("") + lastWords())
         : Optional.empty();
+  }
+
+  synchronized List<ServerExit> exits() {
+    if (current != null && hasFailed()) {
+      diagnostics.addCrash(current.program());
+    }
+    return diagnosis().map(diagnostics::exits).orElse(List.of());
+  }
+
+  @Override
+  public synchronized String dumpStacks() throws FaultNotInjected {
+    shouldRun = false;
+    return current == null ? "" : diagnostics.dumpStacks(current.program());
   }
 
   /** Kills the program if its output would fill the disk. */

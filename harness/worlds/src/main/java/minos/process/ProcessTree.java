@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
@@ -42,6 +43,8 @@ public final class ProcessTree {
   private volatile long recentUntil;
 
   private final Path proc;
+  private final CompletableFuture<Long> exitNanos;
+  private CompletableFuture<Boolean> hasCore = CompletableFuture.completedFuture(false);
   private volatile boolean wasSentStop;
 
   /**
@@ -50,6 +53,7 @@ public final class ProcessTree {
   ProcessTree(Process process, Path proc) {
     this.proc = proc;
     this.process = process;
+    this.exitNanos = process.onExit().thenApply(ended -> RealTime.systemNanos());
   }
 
   /**
@@ -78,6 +82,25 @@ public final class ProcessTree {
     } catch (IOException e) {
       throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
     }
+  }
+
+  /** Starts a server so that a crash or a hang leaves its stacks. */
+  public static ProcessTree startServer(
+      LocalProgram command, ProgramOutput outputFiles, String node) throws IOException {
+    ProcessTree server =
+        start(DiagnosticEnvironment.of(command, outputFiles, node), outputFiles, node, true);
+    server.hasCore = CoreDumps.collect(server.process, command.folder(), outputFiles.core(node));
+    return server;
+  }
+
+  /** Whether the first process has ended, and {@link ProgramOutput#core} is its core dump. */
+  boolean hasLeftCore() {
+    return !process.isAlive() && hasCore.join();
+  }
+
+  /** When the first process ended, by {@link RealTime#systemNanos}. */
+  long exitNanos() {
+    return exitNanos.getNow(RealTime.systemNanos());
   }
 
   public InputStream output() {

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import minos.cluster.LogArrivalTimes;
 import minos.text.CrashReasonFinder;
@@ -22,6 +23,9 @@ public record ProgramOutput(Path folder) {
 
   private static final int LAST_BYTES = 1 << 14;
 
+  /** Go prints the stacks of all goroutines after the reason of a crash. */
+  private static final int REPORT_BYTES = 1 << 22;
+
   Path file(String node, String stream) {
     return folder.resolve(node + "." + stream);
   }
@@ -32,13 +36,43 @@ public record ProgramOutput(Path folder) {
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
   String lastOutput(String node) {
-    return CrashReasonFinder.in(end(node, lastStream(node)));
+    return CrashReasonFinder.in(end(node, lastStream(node), 0, LAST_BYTES));
   }
 
-  private String end(String node, String stream) {
+  /** The sizes of a node's two files at some time. */
+  record Position(long errors, long output) {}
+
+  Position position(String node) {
+    return new Position(file(node, ERRORS).toFile().length(), file(node, OUTPUT).toFile().length());
+  }
+
+  /** What a node has printed since a position: its standard output, and then its standard error. */
+  String since(String node, Position from) {
+    return (Files.exists(file(node, OUTPUT)) ? end(node, OUTPUT, from.output(), REPORT_BYTES) : "")
+        + end(node, ERRORS, from.errors(), REPORT_BYTES);
+  }
+
+  Path core(String node) {
+    return file(node, "core");
+  }
+
+  /** A name for the assertions of one start. */
+  Path newAssertionFile(String node) {
+    int number = 1;
+    while (Files.exists(file(node, assertions(number)))) {
+      number++;
+    }
+    return file(node, assertions(number));
+  }
+
+  private static String assertions(int number) {
+    return "assertions-" + number + ".jsonl";
+  }
+
+  private String end(String node, String stream, long from, int bytesMax) {
     try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
       long length = file.length();
-      byte[] last = new byte[(int) Math.min(LAST_BYTES, length)];
+      byte[] last = new byte[(int) Math.clamp(length - from, 0, bytesMax)];
       file.seek(length - last.length);
       file.readFully(last);
       return new String(last, StandardCharsets.UTF_8);
@@ -60,7 +94,11 @@ public record ProgramOutput(Path folder) {
 
   /** Copies the output of one node's programs to {@code target/<node>/<stream>}. */
   void copyTo(Path target, String node) throws IOException {
-    for (String stream : List.of(ERRORS, OUTPUT)) {
+    List<String> streams = new ArrayList<>(List.of(ERRORS, OUTPUT));
+    for (int number = 1; Files.exists(file(node, assertions(number))); number++) {
+      streams.add(assertions(number));
+    }
+    for (String stream : streams) {
       if (Files.exists(file(node, stream))) {
         Path own = Files.createDirectories(target.resolve(node));
         Files.copy(file(node, stream), own.resolve(stream));

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import minos.check.Validity;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -24,8 +24,8 @@ class LiveRunTest {
 
   @Test
   void stops_at_the_first_contradiction_if_asked_to() throws Exception {
-    RunOutcome whole = run(false, 3);
-    RunOutcome stopped = run(true, 3);
+    FinishedRun whole = run(false, 3);
+    FinishedRun stopped = run(true, 3);
 
     assertEquals(Validity.INVALID, whole.verdict().validity());
     assertEquals(Validity.INVALID, stopped.verdict().validity());
@@ -51,13 +51,13 @@ class LiveRunTest {
 
   @Test
   void goes_on_to_its_end_where_nothing_contradicts() throws Exception {
-    RunOutcome outcome = run(true, 0);
+    FinishedRun finished = run(true, 0);
 
-    assertEquals(Validity.VALID, outcome.verdict().validity(), outcome.verdict()::toString);
-    assertTrue(outcome.history().ops().getLast().time() >= LONG.toNanos());
+    assertEquals(Validity.VALID, finished.outcome().validity(), finished.verdict()::toString);
+    assertTrue(finished.history().ops().getLast().time() >= LONG.toNanos());
   }
 
-  private RunOutcome run(boolean failFast, int odd) throws Exception {
+  private FinishedRun run(boolean failFast, int odd) throws Exception {
     RunRequest request = InitialValueRegister.request(results, LONG, 100, failFast, odd);
     return new RunExecution(request, RunListener.NONE).execute();
   }

@@ -2,7 +2,7 @@ package minos.execution;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 
 /** Executes a run whose history is larger than the heap, in its own JVM with a small heap. */
 final class LongRun {
@@ -19,10 +19,12 @@ final class LongRun {
             0,
             false,
             Long.parseLong(arguments[2]));
-    RunOutcome outcome = new RunExecution(request, RunListener.NONE).execute();
+    FinishedRun finished = new RunExecution(request, RunListener.NONE).execute();
     System.out.printf(
         "%s, %d ops held, %s%n",
-        outcome.verdict().validity(), outcome.history().ops().size(), outcome.verdict().reasons());
+        finished.outcome().validity(),
+        finished.history().ops().size(),
+        finished.verdict().reasons());
     System.exit(0);
   }
 }

@@ -27,13 +27,13 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.Register;
+import minos.outcome.Outcome;
+import minos.results.FinishedRun;
 import minos.results.RunFolder;
-import minos.results.RunOutcome;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.RunStatus;
 import minos.run.Workload;
-import minos.run.trust.RunVerdicts;
 import minos.sim.InMemoryRegisterSystem;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
@@ -51,23 +51,23 @@ class RunExecutionTest {
 
   @Test
   void that_breaks_off_keeps_its_history_and_is_unknown() throws Exception {
-    RunOutcome outcome = new RunExecution(request(50), RunListener.NONE).execute();
+    FinishedRun finished = new RunExecution(request(50), RunListener.NONE).execute();
 
-    assertEquals(Validity.UNKNOWN, outcome.verdict().validity());
-    assertEquals(List.of("The run was aborted: out of ideas."), outcome.verdict().reasons());
-    assertTrue(outcome.history().operations().size() >= 40, outcome.history()::toString);
-    assertTrue(outcome.folder().read("verdict.json").contains("The run was aborted"));
-    assertTrue(Files.readString(outcome.folder().log()).contains("out of ideas"));
+    assertEquals(Validity.UNKNOWN, finished.outcome().validity());
+    assertEquals(List.of("The run was aborted: out of ideas."), finished.verdict().reasons());
+    assertTrue(finished.history().operations().size() >= 40, finished.history()::toString);
+    assertTrue(finished.folder().read("verdict.json").contains("The run was aborted"));
+    assertTrue(Files.readString(finished.folder().log()).contains("out of ideas"));
   }
 
   @Test
   void that_broke_off_says_why_before_what_follows_from_it() {
     Verdict ofHistory = Verdict.unknown("linearizable", "Nothing was checked.");
-    Verdict ofRun = Verdict.unknown(RunVerdicts.RUN, "The run was aborted: no disk.");
+    Outcome ofRun = Outcome.aborted("The run was aborted: no disk.");
 
     assertEquals(
         List.of("The run was aborted: no disk.", "Nothing was checked."),
-        RunVerdicts.combine(ofHistory, ofRun).reasons());
+        ofRun.withHistory(ofHistory, List.of()).verdict().reasons());
   }
 
   @Test
@@ -85,16 +85,16 @@ class RunExecutionTest {
 
   @Test
   void that_goes_on_to_its_end_is_valid() throws Exception {
-    RunOutcome outcome = new RunExecution(request(FOR_EVER), RunListener.NONE).execute();
+    FinishedRun finished = new RunExecution(request(FOR_EVER), RunListener.NONE).execute();
 
-    assertEquals(Validity.VALID, outcome.verdict().validity(), outcome.verdict()::toString);
+    assertEquals(Validity.VALID, finished.outcome().validity(), finished.verdict()::toString);
   }
 
   @Test
   void of_a_single_node_says_that_it_starts_one() throws Exception {
     List<String> phases = new ArrayList<>();
 
-    RunOutcome unused = new RunExecution(request(50), new Phases(phases)).execute();
+    FinishedRun unused = new RunExecution(request(50), new Phases(phases)).execute();
 
     assertEquals("starting 1 node of memory", phases.getFirst());
   }

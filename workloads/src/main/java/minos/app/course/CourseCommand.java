@@ -20,7 +20,7 @@ import minos.execution.RunRequest;
 import minos.execution.RunSeries;
 import minos.local.CommandSplitter;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.run.Test;
 import minos.systems.cs3700.Cs3700;
 import minos.time.RealTime;
@@ -149,8 +149,8 @@ public final class CourseCommand implements Callable<Integer> {
     RunRequest request =
         RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results.folder());
     try {
-      RunOutcome outcome = runs.execute(request, listener);
-      return new Done(asked, Optional.of(ScoredRun.of(asked.course(), asked.seed(), outcome)), "");
+      FinishedRun finished = runs.execute(request, listener);
+      return new Done(asked, Optional.of(ScoredRun.of(asked.course(), asked.seed(), finished)), "");
     } catch (ClusterFailed e) {
       return new Done(asked, Optional.empty(), String.valueOf(e.getMessage()));
     }

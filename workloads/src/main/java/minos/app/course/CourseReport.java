@@ -67,8 +67,8 @@ final class CourseReport {
     Stream.of(CourseMetric.values()).map(measure -> cell(run, measure)).forEach(cells::add);
     row(cells);
     run.shortfalls().forEach(line -> console.say("  why     " + line));
-    RunReport report = RunReportWriter.write(run.outcome());
-    if (run.outcome().verdict().validity() != Validity.VALID) {
+    RunReport report = RunReportWriter.write(run.finished());
+    if (run.finished().verdict().validity() != Validity.VALID) {
       console.print(TerminalReport.of(report, console.paint(), console.columns(), true));
     }
   }

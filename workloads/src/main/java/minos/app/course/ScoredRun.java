@@ -15,7 +15,7 @@ import minos.check.Validity;
 import minos.history.Op;
 import minos.json.JsonTrees;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
+import minos.results.FinishedRun;
 import minos.schema.StoredJsonFormat;
 
 /**
@@ -27,7 +27,7 @@ import minos.schema.StoredJsonFormat;
 record ScoredRun(
     CourseTestConfiguration course,
     long seed,
-    RunOutcome outcome,
+    FinishedRun finished,
     Scores scores,
     List<String> shortfalls,
     Map<CourseMetric, Grade> tiers) {
@@ -39,16 +39,16 @@ record ScoredRun(
    *
    * @throws FileAccessException if the message log is missing, or the folder cannot be written
    */
-  static ScoredRun of(CourseTestConfiguration course, long seed, RunOutcome outcome)
+  static ScoredRun of(CourseTestConfiguration course, long seed, FinishedRun finished)
       throws FileAccessException {
-    Scores scores = count(course, outcome);
+    Scores scores = count(course, finished);
     Map<CourseMetric, Grade> tiers = new EnumMap<>(CourseMetric.class);
     course
         .benchmarks()
         .forEach((measure, limits) -> tiers.put(measure, limits.grade(scores.of(measure))));
     ScoredRun scored =
-        new ScoredRun(course, seed, outcome, scores, scores.shortfalls(course), tiers);
-    outcome.folder().write(FILE, scored.json());
+        new ScoredRun(course, seed, finished, scores, scores.shortfalls(course), tiers);
+    finished.folder().write(FILE, scored.json());
     return scored;
   }
 
@@ -56,21 +56,21 @@ record ScoredRun(
    * The verdict that determines the exit code; unknown if a requirement of the course is not met.
    */
   Validity validity() {
-    Validity judged = outcome.verdict().validity();
+    Validity judged = finished.outcome().validity();
     return shortfalls.isEmpty() ? judged : judged.and(Validity.UNKNOWN);
   }
 
-  private static Scores count(CourseTestConfiguration course, RunOutcome outcome)
+  private static Scores count(CourseTestConfiguration course, FinishedRun finished)
       throws FileAccessException {
     List<Op> begun =
-        outcome.history().ops().stream()
+        finished.history().ops().stream()
             .filter(op -> op.type() == Op.Type.INVOKE && !op.isByNemesis())
             .toList();
     long over = CourseTestBuilder.end(course.load());
     int load = (int) begun.stream().filter(op -> op.time() < over).count();
     long end = nanosToFinalReads(begun, load);
-    Scores.Count count = new Scores.Count(outcome.info().test().nodeNames());
-    Path log = outcome.folder().nodes().resolve("messages.jsonl");
+    Scores.Count count = new Scores.Count(finished.info().test().nodeNames());
+    Path log = finished.folder().nodes().resolve("messages.jsonl");
     try (BufferedReader lines = Files.newBufferedReader(log)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);

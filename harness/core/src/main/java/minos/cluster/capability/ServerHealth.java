@@ -1,8 +1,11 @@
 package minos.cluster.capability;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.cluster.ServerExit;
 
 /** Tells what has happened to servers without an injected fault. */
 public interface ServerHealth {
@@ -33,5 +36,18 @@ public interface ServerHealth {
   /** When the first process ended without an injected fault; empty if unknown. */
   default OptionalLong firstDeath() {
     return OptionalLong.empty();
+  }
+
+  /** The {@link #deaths} with all that is known of them; may take seconds. */
+  default List<ServerExit> exits() {
+    return deaths().stream().map(ServerExit::described).toList();
+  }
+
+  /**
+   * The folders on this machine with the data of the servers, and their core dumps, by the names
+   * under which a failed run keeps them.
+   */
+  default Map<String, Path> remains() {
+    return Map.of();
   }
 }

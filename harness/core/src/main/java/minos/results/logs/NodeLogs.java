@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import minos.cluster.LogArrivalTimes;
@@ -86,6 +87,19 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
    */
   public List<List<Line>> wholeLogs(Selection wanted) throws FileAccessException {
     return read(wanted, true);
+  }
+
+  /** Passes on such lines one by one, log after log, and keeps none. */
+  public void scan(Predicate<String> candidates, Consumer<Line> receiver)
+      throws FileAccessException {
+    List<List<Line>> unused =
+        wholeLogs(
+            new Selection(
+                candidates,
+                line -> {
+                  receiver.accept(line);
+                  return false;
+                }));
   }
 
   /**

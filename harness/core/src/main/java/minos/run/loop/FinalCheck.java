@@ -5,7 +5,7 @@ import minos.cluster.Cluster;
 import minos.run.RunResult;
 import minos.run.RunnableTest;
 import minos.run.trust.ClusterRecoveryCheck;
-import minos.run.trust.RunFindings;
+import minos.run.trust.RunObservations;
 
 /** What is checked after the final reads. None of it is part of the history. */
 public enum FinalCheck {
@@ -23,7 +23,7 @@ public enum FinalCheck {
   }
 
   /** Checks the nodes, unless the run was stopped. */
-  RunFindings findings(RunnableTest test, Cluster cluster, RunResult result, long endNanos) {
+  RunObservations findings(RunnableTest test, Cluster cluster, RunResult result, long endNanos) {
     ClusterRecoveryCheck recovery =
         new ClusterRecoveryCheck(
             cluster, test.workload(), test.test().clients().options(test.test().seed()));
@@ -33,7 +33,7 @@ public enum FinalCheck {
             : Optional.empty();
     Optional<String> livenessFailure =
         this == LIVENESS && !result.stopped() ? recovery.violation(result) : Optional.empty();
-    return new RunFindings(
+    return new RunObservations(
         result,
         endNanos,
         cluster.sighting(),

@@ -21,7 +21,8 @@ import minos.run.RunResult;
 import minos.run.RunResult.Phase;
 import minos.run.RunStatus;
 import minos.run.RunnableTest;
-import minos.run.trust.RunFindings;
+import minos.run.trust.RunObservations;
+import minos.time.RealTime;
 import minos.time.Time;
 
 /**
@@ -188,7 +189,7 @@ public final class Runner {
    *
    * @param test the one that the plan was made of
    */
-  public RunFindings run(RunnableTest test, FinalCheck check) {
+  public RunObservations run(RunnableTest test, FinalCheck check) {
     RunResult result = run();
     long endNanos = time.nanos();
     if (check.sendsRequests()) {
@@ -347,7 +348,9 @@ public final class Runner {
         plan.faults(),
         records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
         new RunResult.Servers(
-            cluster.deaths(),
+            cluster.exits().stream()
+                .map(exit -> exit.since(RealTime.systemNanos() - recorder.nanos()))
+                .toList(),
             ticks.overload(cluster),
             cluster.takeover().toNanos(),
             leaders.areExpected()),

@@ -5,10 +5,12 @@ import static minos.run.trust.RunTrustCheck.seconds;
 
 import java.util.ArrayList;
 import java.util.List;
-import minos.check.StoreFailure;
-import minos.check.Validity;
-import minos.check.Verdict;
 import minos.generate.Generator.Invocation;
+import minos.outcome.Doubt;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.StoreFailure;
 import minos.run.RunResult;
 
 /**
@@ -16,7 +18,6 @@ import minos.run.RunResult;
  */
 public record ClientRecoveryCheck(
     RunResult result, RunResult.Recovery recovery, RunResult.Reads reads) {
-  static final String NAME = "recovery";
 
   /** The state of a server that has ended, among {@link RunResult.Reads#answers}. */
   public static final String NOT_RUNNING = "not running";
@@ -24,26 +25,30 @@ public record ClientRecoveryCheck(
   private static final int NAMED_MAX = 5;
 
   /**
-   * Returns valid if clients were served again. Otherwise the store {@linkplain
+   * Adds nothing if clients were served again. Otherwise the store {@linkplain
    * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised that it
    * would; but if something else may explain it, the result is just unknown.
    */
-  static Verdict of(RunResult result) {
-    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads()).verdict();
+  static Outcome extend(Outcome outcome, RunResult result) {
+    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
+        .extend(outcome);
   }
 
-  private Verdict verdict() {
+  private Outcome extend(Outcome outcome) {
     List<String> reasons = reasons();
     if (reasons.isEmpty()) {
-      return Verdict.valid(NAME);
+      return outcome;
     }
     boolean isBroken = recovery.promised() && result.servers().overload().isEmpty();
     // If all have crashed, reports say that a server failed, which is the cause.
     if (!isFaultOfStore() || (!isBroken && haveAllCrashed())) {
-      return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
+      return outcome.withDoubts(
+          Doubt.of(
+              RunCheck.RECOVERY,
+              haveAllCrashed() ? Doubt.Rank.CONSEQUENCE : Doubt.Rank.INDEPENDENT,
+              reasons));
     }
-    return StoreFailure.DID_NOT_RECOVER.verdict(
-        isBroken ? Validity.INVALID : Validity.UNKNOWN, NAME, reasons);
+    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isBroken, reasons)));
   }
 
   /**

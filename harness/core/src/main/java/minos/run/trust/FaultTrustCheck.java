@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.fault.FaultRecord;
 import minos.fault.NamedFaults;
+import minos.outcome.Doubt;
+import minos.outcome.RunCheck;
 import minos.run.RunResult;
 
 /**
@@ -17,9 +19,20 @@ import minos.run.RunResult;
 record FaultTrustCheck(RunResult result) {
 
   /** Everything that speaks against that, one sentence each. */
-  List<String> doubts() {
+  List<Doubt> doubts() {
+    // A fault cannot hit or restart a server that has crashed.
+    Doubt.Rank rank =
+        result.servers().exits().isEmpty() ? Doubt.Rank.INDEPENDENT : Doubt.Rank.CONSEQUENCE;
+    List<String> unproven =
+        result.faults().stream().flatMap(FaultTrustCheck::unproven).distinct().toList();
+    List<Doubt> doubts = new ArrayList<>(Doubt.of(RunCheck.FAULTS, rank, unproven));
+    doubts.addAll(Doubt.of(RunCheck.FAULTS, Doubt.Rank.CONSEQUENCE, untestedKinds()));
+    return doubts;
+  }
+
+  private List<String> untestedKinds() {
     if (!result.asked().needsEachKind() && withoutTurn().size() < result.asked().kinds().size()) {
-      return result.faults().stream().flatMap(FaultTrustCheck::unproven).distinct().toList();
+      return List.of();
     }
     Stream<String> absent =
         result
@@ -29,7 +42,6 @@ record FaultTrustCheck(RunResult result) {
             .map(script -> FaultScriptDeviations.of(script, result).stream())
             .orElseGet(this::absent);
     return Stream.of(
-            result.faults().stream().flatMap(FaultTrustCheck::unproven),
             absent,
             result.asked().unscheduled().stream()
                 .map(NamedFaults::name)

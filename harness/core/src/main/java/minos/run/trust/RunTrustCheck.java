@@ -1,17 +1,18 @@
 package minos.run.trust;
 
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reason;
-import minos.check.proof.Reasons;
 import minos.cluster.Capability;
 import minos.fault.FaultRecord;
+import minos.outcome.Doubt;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.run.RunResult;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
@@ -23,166 +24,89 @@ import minos.untested.NotTestedText;
 public final class RunTrustCheck {
 
   private static final double NANOS_PER_SECOND = 1e9;
-  private static final String FAULTS = "faults";
-  private static final String NODES = "nodes";
-  private static final String PROGRESS = "progress";
-  private static final String COVERAGE = "coverage";
-  private static final String OVERLOAD = "overload";
 
   /** With fewer operations during a fault, it may be chance that none succeeded. */
   private static final int OPERATIONS_MIN = 10;
 
   private RunTrustCheck() {}
 
-  /**
-   * Returns valid, or unknown with the reasons; invalid only if ballast or replicas were wrong, or
-   * if the store did not recover although the user promised that it would.
-   */
-  public static Verdict of(RunResult result) {
+  /** All that the result of a run shows, without its history and the logs of its servers. */
+  public static Outcome of(RunResult result) {
     FaultTrustCheck faults = new FaultTrustCheck(result);
-    List<Verdict> parts =
-        Stream.concat(
-                result.operations().coverage().depth().verdicts().stream(),
-                Stream.of(
-                    verdict(FAULTS, faults.doubts()),
-                    nodes(result),
-                    verdict(PROGRESS, progress(result)),
-                    ClientRecoveryCheck.of(result)))
-            .toList();
-    List<String> reasons =
-        parts.stream()
-            .sorted(
-                Comparator.comparing(
-                    part -> part.validity() != Validity.INVALID && StoreFailure.in(part).isEmpty()))
-            .flatMap(part -> part.reasons().stream())
-            .toList();
+    Outcome outcome =
+        Outcome.EMPTY.checkedBy(
+            RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
+    for (Verdict verdict : result.operations().coverage().depth().verdicts()) {
+      outcome = outcome.with(RunCheck.labelled(verdict.checker()), verdict);
+    }
+    outcome =
+        outcome
+            .withFindings(new CrashFindings(result.faults()).of(result.servers().exits()))
+            .withDoubts(faults.doubts())
+            .withDoubts(progress(result))
+            .withDoubts(stop(result));
     boolean isExplained =
         result.stopped()
-            || result.operations().coverage().depth().verdicts().stream()
-                .anyMatch(part -> part.validity() == Validity.INVALID)
-            || !result.servers().deaths().isEmpty()
+            || !outcome.findings().isEmpty()
             || faults.hasMissed()
             || neverSucceeded(result).findAny().isPresent();
-    Verdict trust =
-        new Verdict(
-            parts.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and),
-            "run",
-            reasons,
-            parts);
+    outcome = ClientRecoveryCheck.extend(outcome, result);
     Optional<String> load = result.servers().overload();
-    if (reasons.isEmpty() || isExplained || load.isEmpty()) {
-      return trust;
+    if (outcome.validity() == Validity.VALID || isExplained || load.isEmpty()) {
+      return outcome;
     }
     String why = "The machine was overloaded, which may explain this: " + load.get() + ".";
-    return followedBy(trust, Verdict.unknown(OVERLOAD, why));
+    return outcome.withDoubts(Doubt.of(RunCheck.OVERLOAD, Doubt.Rank.HINT, List.of(why)));
   }
 
   /**
-   * Makes the verdict on a run unknown if it has left out what it had to test. A run that was
-   * stopped is unknown anyway, and had no time for everything.
+   * Doubts a run that has left out what it had to test. A run that was stopped is unknown anyway,
+   * and had no time for everything.
    */
-  public static Verdict requiring(Verdict trust, List<NotTested> notTested, boolean wasStopped) {
-    List<NotTested> required = notTested.stream().filter(NotTested::isRequired).toList();
-    return required.isEmpty() || wasStopped
-        ? trust
-        : followedBy(trust, verdict(COVERAGE, NotTestedText.sentences(required)));
+  public static List<Doubt> ofCoverage(List<NotTested> notTested, boolean wasStopped) {
+    List<NotTested> required =
+        notTested.stream().filter(entry -> entry.isRequired() && !wasStopped).toList();
+    return Doubt.of(RunCheck.COVERAGE, Doubt.Rank.CONSEQUENCE, NotTestedText.sentences(required));
   }
 
-  /** The verdict on a run with failures of the store, which come first and make it invalid. */
-  public static Verdict withFailures(List<Verdict> failures, Verdict trust) {
-    return new Verdict(
-        Validity.INVALID,
-        trust.checker(),
-        Reasons.concat(
-            failures.stream().flatMap(part -> part.reasons().stream()).toList(), trust.reasons()),
-        Stream.concat(failures.stream(), trust.parts().stream()).toList());
-  }
-
-  private static Verdict followedBy(Verdict trust, Verdict part) {
-    return new Verdict(
-        trust.validity().and(part.validity()),
-        trust.checker(),
-        Reasons.concat(trust.reasons(), part.reasons()),
-        Stream.concat(trust.parts().stream(), Stream.of(part)).toList());
-  }
-
-  /** Whether a verdict names the load of the machine as a possible reason. */
-  public static boolean blamesLoad(Verdict verdict) {
-    return verdict.checker().equals(OVERLOAD)
-        || verdict.parts().stream().anyMatch(RunTrustCheck::blamesLoad);
-  }
-
-  /** A copy of the verdict on a run that does not name the load, which explains no violation. */
-  public static Verdict withoutLoad(Verdict trust) {
-    List<String> ofLoad =
-        trust.parts().stream()
-            .filter(RunTrustCheck::blamesLoad)
-            .flatMap(load -> load.reasons().stream())
-            .toList();
-    List<String> reasons = Reasons.without(trust.reasons(), ofLoad);
-    return blamesLoad(trust)
-        ? new Verdict(
-            trust.validity(),
-            trust.checker(),
-            reasons,
-            trust.parts().stream().filter(part -> !blamesLoad(part)).toList())
-        : trust;
-  }
-
-  /** Whether a part of the verdict is meaningful only if the run was not stopped early. */
-  public static boolean isAboutWholeRun(Verdict part) {
-    return List.of(FAULTS, PROGRESS, ClientRecoveryCheck.NAME, COVERAGE, OVERLOAD)
-        .contains(part.checker());
-  }
-
-  private static Verdict verdict(String name, List<String> reasons) {
-    return reasons.isEmpty()
-        ? Verdict.valid(name)
-        : new Verdict(Validity.UNKNOWN, name, reasons, List.of());
-  }
-
-  private static Verdict nodes(RunResult result) {
-    // A crash in the restart after a kill is the store's failure, but not one without a fault.
-    String failed =
-        result.faults().isEmpty() ? "Node failed without an injected fault: " : "Node failed: ";
-    List<String> deaths =
-        result.servers().deaths().stream()
-            .map(death -> failed + death + (death.endsWith(".") ? "" : "."))
-            .toList();
-    return deaths.isEmpty()
-        ? Verdict.valid(NODES)
-        : StoreFailure.SERVER_FAILED.verdict(Validity.UNKNOWN, NODES, deaths);
-  }
-
-  private static List<String> progress(RunResult result) {
-    List<String> reasons =
+  private static List<Doubt> progress(RunResult result) {
+    Optional<String> tooFew =
         new SuccessRate(result.operations().counts(), result.operations().errors())
-            .tooFew(result.recovery().reads().succeeded(), " under load")
-            .map(List::of)
-            .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
-    return Stream.concat(reasons.stream(), stopReason(result).stream()).toList();
+            .tooFew(result.recovery().reads().succeeded(), " under load");
+    if (tooFew.isPresent()) {
+      return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(tooFew.get()));
+    }
+    // Without an acknowledged change, no fault can be observed.
+    Doubt.Rank rank =
+        result.operations().coverage().total().changes() == 0
+            ? Doubt.Rank.CAUSE
+            : Doubt.Rank.INDEPENDENT;
+    List<Doubt> doubts =
+        new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, neverSucceeded(result).toList()));
+    doubts.addAll(Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, stalls(result).toList()));
+    return doubts;
   }
 
-  private static Optional<String> stopReason(RunResult result) {
-    return result.stopped() && !result.recovery().extinct()
-        ? Optional.of(
-            "The run was stopped after %s, before it was complete."
-                .formatted(seconds(result.phases().getFirst().endNanos())))
-        : Optional.empty();
+  private static List<Doubt> stop(RunResult result) {
+    if (!result.stopped() || result.recovery().extinct()) {
+      return List.of();
+    }
+    String why =
+        "The run was stopped after %s, before it was complete."
+            .formatted(seconds(result.phases().getFirst().endNanos()));
+    return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(why));
   }
 
   /**
-   * A copy of the verdict on a run that first says why it was stopped, instead of only that it was.
+   * Says why a run was stopped, instead of only that it was.
    *
    * @param cause a sentence
    */
-  public static Verdict stoppedAt(Verdict trust, RunResult result, String when, Reason cause) {
-    List<String> reasons =
-        Reasons.concat(
-            Reasons.of(Reason.of("The run was stopped at %s. %s").formatted(when, cause)),
-            Reasons.without(trust.reasons(), stopReason(result).stream().toList()));
-    return new Verdict(
-        trust.validity().and(Validity.UNKNOWN), trust.checker(), reasons, trust.parts());
+  public static Outcome stoppedAt(Outcome outcome, String when, Reason cause) {
+    Reason why = Reason.of("The run was stopped at %s. %s").formatted(when, cause);
+    return outcome
+        .withoutDoubts(doubt -> doubt.check() == RunCheck.PROGRESS)
+        .withDoubts(List.of(new Doubt(RunCheck.PROGRESS, Doubt.Rank.CAUSE, why)));
   }
 
   private static Stream<String> neverSucceeded(RunResult result) {

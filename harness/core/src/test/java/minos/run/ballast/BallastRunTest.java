@@ -67,7 +67,7 @@ class BallastRunTest {
   }
 
   private Verdict verdict(boolean readsAreCurrent) {
-    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE));
+    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE)).verdictOnRun();
   }
 
   private static boolean isBallast(Op op) {
@@ -124,7 +124,7 @@ class BallastRunTest {
     RunResult result = result(true, StateRequest.NONE);
 
     assertInvalid(
-        RunTrustCheck.of(result),
+        RunTrustCheck.of(result).verdictOnRun(),
         "Ballast key 4000010: at .* s, n4 returned nothing; n. had acknowledged 'k4000010v.*");
     assertLinesMatch(
         Stream.of("write of ballast at n.: ok", "read of ballast at n4: nothing"),
@@ -183,7 +183,7 @@ class BallastRunTest {
                         ? 5L
                         : 9L)
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE));
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
 
     assertEquals(expected, verdict.validity());
     assertEquals(
@@ -215,7 +215,7 @@ class BallastRunTest {
   void is_unknown_if_the_state_is_absent_everywhere() {
     run.system.distortion = (op, done) -> op.f().equals(Client.STATE) ? ok(null) : done;
 
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE));
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(verdict.reasons().getFirst().contains("'state' found nothing"), verdict::toString);
@@ -228,7 +228,7 @@ class BallastRunTest {
             op.f().equals(Client.STATE) && "n3".equals(op.extra().get(Client.CONTINUE_AT))
                 ? new Completion(Op.Type.FAIL, null, Map.of("error", "HTTP 503"))
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE));
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(

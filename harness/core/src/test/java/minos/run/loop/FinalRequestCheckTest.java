@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import minos.check.StoreFailure;
-import minos.check.Verdict;
 import minos.generate.Generator;
+import minos.outcome.Outcome;
+import minos.outcome.StoreFailure;
 import minos.run.MapSystem.Vice;
 import minos.run.RunResult;
 import minos.run.SimulatedMapRun;
@@ -68,14 +68,14 @@ class FinalRequestCheckTest {
     long begun = runs.time.nanos();
 
     RunResult result = check(Vice.NEVER_ANSWERS, false);
-    Verdict verdict = RunTrustCheck.of(result);
+    Outcome outcome = RunTrustCheck.of(result);
 
     assertEquals(Map.of("write", "no answer"), result.recovery().unanswered());
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(verdict));
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
     assertEquals(
         "No server answered write within 30.0 s after the load ended, although reads succeeded;"
             + " last error: no answer.",
-        verdict.reasons().getFirst());
+        outcome.verdict().reasons().getFirst());
     assertTrue(runs.time.nanos() - begun > 33e9, "it was not given up early");
   }
 

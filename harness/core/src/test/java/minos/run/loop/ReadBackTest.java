@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.Client;
@@ -19,6 +18,7 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.history.Op;
+import minos.outcome.StoreFailure;
 import minos.run.Coverage;
 import minos.run.MapSystem.Vice;
 import minos.run.NodeSwitches;
@@ -113,7 +113,7 @@ class ReadBackTest {
     runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
     runs.time.after(15 * SECOND, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(expected, verdict.validity(), verdict::toString);
   }
@@ -184,8 +184,7 @@ class ReadBackTest {
           }
         };
 
-    assertEquals(
-        Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(RunTrustCheck.of(runs.run())));
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(runs.run()).failure());
   }
 
   @Test

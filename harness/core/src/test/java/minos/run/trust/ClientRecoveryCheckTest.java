@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.check.StoreFailure;
 import minos.check.Validity;
-import minos.check.Verdict;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.StoreFailure;
 import minos.run.MapSystem;
 import minos.run.MapSystem.Vice;
 import minos.run.RunResult;
@@ -39,13 +40,14 @@ class ClientRecoveryCheckTest {
     runs.time.after(5 * SECOND, () -> runs.system.leader = Optional.of("n4"));
     runs.time.after(15 * SECOND, () -> runs.system.servers.get(1).kill());
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(verdict));
-    assertEquals(Validity.UNKNOWN, verdict.validity());
-    String reasons = String.join("\n", verdict.reasons());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    String reasons = String.join("\n", outcome.verdict().reasons());
     assertTrue(
-        verdict
+        outcome
+            .verdict()
             .reasons()
             .getFirst()
             .startsWith("Final reads did not succeed within 30.0 s after the faults were healed:"),
@@ -63,11 +65,12 @@ class ClientRecoveryCheckTest {
   void fails_if_the_user_promised_that_it_recovers_in_that_time() {
     runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Validity.INVALID, verdict.validity());
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(verdict));
-    assertTrue(verdict.reasons().getFirst().contains("within 12.0 s after"), verdict::toString);
+    assertEquals(Validity.INVALID, outcome.validity());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertTrue(
+        outcome.verdict().reasons().getFirst().contains("within 12.0 s after"), outcome::toString);
   }
 
   @Test
@@ -75,12 +78,12 @@ class ClientRecoveryCheckTest {
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.forEach(MapSystem.Server::kill));
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.SERVER_FAILED), StoreFailure.in(verdict));
-    assertEquals(Validity.UNKNOWN, verdict.validity());
-    assertTrue(verdict.reasons().getFirst().contains("n1 exited"), verdict::toString);
-    assertTrue(verdict.reasons().get(1).startsWith("Final reads"), verdict::toString);
+    assertEquals(Optional.of(StoreFailure.SERVER_FAILED), outcome.failure());
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertTrue(outcome.verdict().reasons().getFirst().contains("n1 exited"), outcome::toString);
+    assertTrue(outcome.verdict().reasons().get(1).startsWith("Final reads"), outcome::toString);
   }
 
   @Test
@@ -89,10 +92,10 @@ class ClientRecoveryCheckTest {
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.forEach(MapSystem.Server::kill));
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(verdict));
-    assertEquals(Validity.INVALID, verdict.validity());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Validity.INVALID, outcome.validity());
   }
 
   @Test
@@ -100,8 +103,7 @@ class ClientRecoveryCheckTest {
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.getFirst().kill());
 
-    assertEquals(
-        Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(RunTrustCheck.of(runs.run())));
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(runs.run()).failure());
   }
 
   @Test
@@ -109,10 +111,10 @@ class ClientRecoveryCheckTest {
     runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    Verdict verdict = RunTrustCheck.of(runs.runHeldUp());
+    Outcome outcome = RunTrustCheck.of(runs.runHeldUp());
 
-    assertEquals(Validity.UNKNOWN, verdict.validity());
-    assertTrue(RunTrustCheck.blamesLoad(verdict), verdict::toString);
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertTrue(outcome.isDoubtedBy(RunCheck.OVERLOAD), outcome::toString);
   }
 
   @Test
@@ -123,7 +125,7 @@ class ClientRecoveryCheckTest {
     RunResult result = runs.run();
 
     assertEquals(List.of(), result.recovery().reads().missing());
-    assertEquals(Optional.empty(), StoreFailure.in(RunTrustCheck.of(result)));
+    assertEquals(Optional.empty(), RunTrustCheck.of(result).failure());
   }
 
   @Test
@@ -131,20 +133,20 @@ class ClientRecoveryCheckTest {
     runs.faults = "partition";
     runs.system.isUnhealable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Validity.UNKNOWN, verdict.validity());
-    assertEquals(Optional.empty(), StoreFailure.in(verdict), verdict::toString);
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertEquals(Optional.empty(), outcome.failure(), outcome::toString);
   }
 
   @Test
   void is_not_accused_if_it_never_served_clients_since_its_description_may_be_wrong() {
     runs.system.vice = Vice.FAILS;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.of(runs.run());
 
-    assertEquals(Validity.UNKNOWN, verdict.validity());
-    assertEquals(Optional.empty(), StoreFailure.in(verdict), verdict::toString);
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertEquals(Optional.empty(), outcome.failure(), outcome::toString);
   }
 
   @Test
@@ -153,7 +155,7 @@ class ClientRecoveryCheckTest {
     runs.time.after(6 * SECOND, stopped::stop);
     RunResult result = stopped.run();
 
-    assertEquals(Optional.empty(), StoreFailure.in(RunTrustCheck.of(result)));
+    assertEquals(Optional.empty(), RunTrustCheck.of(result).failure());
 
     SimulatedMapRun other = new SimulatedMapRun();
     other.time.after(3 * SECOND, () -> other.system.vice = Vice.FAILS);
@@ -162,6 +164,6 @@ class ClientRecoveryCheckTest {
     other.time.after(6 * SECOND, ended::stop);
 
     assertEquals(
-        Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(RunTrustCheck.of(ended.run())));
+        Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(ended.run()).failure());
   }
 }

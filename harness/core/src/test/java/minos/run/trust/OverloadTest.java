@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import minos.check.Verdict;
 import minos.generate.Generators;
+import minos.outcome.Outcome;
 import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -21,7 +22,7 @@ class OverloadTest {
   void is_valid_on_an_overloaded_machine_if_nothing_went_wrong() {
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    assertEquals(List.of(), RunTrustCheck.of(runs.runHeldUp()).reasons());
+    assertEquals(List.of(), RunTrustCheck.of(runs.runHeldUp()).verdictOnRun().reasons());
   }
 
   @Test
@@ -31,17 +32,17 @@ class OverloadTest {
     runs.faults = "partition";
     String unread = "No final read was made after the faults were healed.";
 
-    Verdict heldUp = RunTrustCheck.of(runs.runHeldUp());
+    Outcome heldUp = RunTrustCheck.of(runs.runHeldUp());
 
     assertEquals(
         List.of(
             unread,
             "The machine was overloaded, which may explain this: load 40 on 2 processors, and Minos"
                 + " itself was held up for 0.5 s."),
-        heldUp.reasons());
+        heldUp.verdict().reasons());
     assertEquals(
         List.of("Stale.", unread),
-        RunVerdicts.combine(Verdict.invalid("linear", "Stale."), heldUp).reasons());
-    assertEquals(List.of(unread), RunTrustCheck.of(runs.run()).reasons());
+        heldUp.withHistory(Verdict.invalid("linear", "Stale."), List.of()).verdict().reasons());
+    assertEquals(List.of(unread), RunTrustCheck.of(runs.run()).verdictOnRun().reasons());
   }
 }

@@ -39,7 +39,8 @@ class RunTrustCheckTest {
 
     RunResult result = runs.run();
 
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).parts().getFirst());
+    assertEquals(
+        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
     assertEquals(
         Validity.VALID, RunTrustCheck.of(result).validity(), RunTrustCheck.of(result)::toString);
     assertTrue(result.faults().size() >= 3, result.faults()::toString);
@@ -56,7 +57,7 @@ class RunTrustCheckTest {
     runs.faults = "kill-all";
     runs.system.isUnkillable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -70,7 +71,7 @@ class RunTrustCheckTest {
   void is_unknown_when_one_operation_was_never_ok_and_says_why() {
     runs.system.vice = Vice.REFUSES_WRITES;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -85,7 +86,7 @@ class RunTrustCheckTest {
   void is_unknown_when_a_node_died_of_itself() {
     runs.system.deaths = List.of("n2 died at 3.1 s: disk on fire");
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -98,7 +99,7 @@ class RunTrustCheckTest {
     runs.faults = "partition-one";
     runs.system.isSilentOnCuts = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -113,7 +114,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(6);
     runs.system.isUnhealable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -127,7 +128,7 @@ class RunTrustCheckTest {
     runs.faults = "pause-one";
     runs.system.isUnresumable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
   }
@@ -138,7 +139,7 @@ class RunTrustCheckTest {
     Runner runner = runs.runner();
     runner.stop();
 
-    Verdict verdict = RunTrustCheck.of(runner.run());
+    Verdict verdict = RunTrustCheck.of(runner.run()).verdictOnRun();
 
     assertTrue(
         verdict
@@ -153,7 +154,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(60);
     runs.load = Generators.sequence(Generators.limit(20, runs.load), pause(80));
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertTrue(
         verdict
@@ -182,7 +183,7 @@ class RunTrustCheckTest {
     runs.system.vice = Vice.FAILS;
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(1, verdict.reasons().size());
@@ -200,7 +201,7 @@ class RunTrustCheckTest {
     runs.time.after(50_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).reasons();
+    List<String> reasons = RunTrustCheck.of(runs.run()).verdictOnRun().reasons();
 
     assertTrue(
         reasons
@@ -219,7 +220,7 @@ class RunTrustCheckTest {
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
     RunResult result = runs.run();
-    List<String> reasons = RunTrustCheck.of(result).reasons();
+    List<String> reasons = RunTrustCheck.of(result).verdictOnRun().reasons();
 
     assertTrue(
         reasons
@@ -269,7 +270,7 @@ class RunTrustCheckTest {
             result.phases(),
             result.recovery(),
             result.stopped());
-    return RunTrustCheck.of(other).reasons();
+    return RunTrustCheck.of(other).verdictOnRun().reasons();
   }
 
   private static FaultRecord seen(
@@ -314,7 +315,7 @@ class RunTrustCheckTest {
     runs.load = Generators.nothing();
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(List.of("No client started an operation."), verdict.reasons());
   }
@@ -324,7 +325,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -341,7 +342,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    String reason = RunTrustCheck.of(runs.run()).reasons().getFirst();
+    String reason = RunTrustCheck.of(runs.run()).verdictOnRun().reasons().getFirst();
 
     assertTrue(reason.endsWith("; last error: disk on fire."), reason);
   }
@@ -351,7 +352,7 @@ class RunTrustCheckTest {
     runs.faults = "partition";
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
 
     assertEquals(
         List.of("No final read was made after the faults were healed."), verdict.reasons());

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.aggregate.AggregateChecks;
 import minos.cli.check.infer.JepsenTest;
-import minos.report.terminal.VerdictLine;
+import minos.outcome.Headline;
 import minos.run.Workload;
 
 /**
@@ -20,7 +20,7 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
     return new ChosenChecker(
         checker,
         new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
-        VerdictLine.property(checker.name()));
+        Headline.property(checker.name()));
   }
 
   /** The aggregate check that fits the operations, its strict form if it has one, and its rival. */

@@ -1,12 +1,13 @@
 package minos.cli.check.verdict;
 
+import java.util.List;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.proof.Reason;
+import minos.check.proof.Reasons;
 import minos.history.read.event.MissingEventCounts;
-import minos.run.trust.RunVerdicts;
 import minos.run.trust.SuccessRate;
 
 /**
@@ -59,7 +60,10 @@ public final class HistoryTrustCheck {
 
   private static Verdict doubted(Verdict verdict, Reason why) {
     Verdict doubt = Verdicts.unknown(RECORDING, why);
-    Verdict whole = RunVerdicts.combine(verdict, doubt);
-    return new Verdict(Validity.UNKNOWN, whole.checker(), whole.reasons(), whole.parts());
+    List<String> reasons =
+        verdict.validity() == Validity.INVALID
+            ? Reasons.concat(verdict.reasons(), doubt.reasons())
+            : Reasons.concat(doubt.reasons(), verdict.reasons());
+    return new Verdict(Validity.UNKNOWN, verdict.checker(), reasons, List.of(verdict, doubt));
   }
 }

@@ -63,12 +63,16 @@ public final class ContainerLogs {
         });
   }
 
+  /** The last lines of the output: as many as {@link #lastOutput} needs characters. */
+  public static String end(Engine engine, String container) {
+    ByteArrayOutputStream end = new ByteArrayOutputStream();
+    copy(engine.client().logContainerCmd(container).withTail(LAST_CHARACTERS), end::writeBytes);
+    return end.toString(StandardCharsets.UTF_8);
+  }
+
   /** The last error in the output, or the end of the output, in one line. */
   public static String lastOutput(Engine engine, String container) {
-    ByteArrayOutputStream end = new ByteArrayOutputStream();
-    // Each line has at least one character.
-    copy(engine.client().logContainerCmd(container).withTail(LAST_CHARACTERS), end::writeBytes);
-    String text = end.toString(StandardCharsets.UTF_8);
+    String text = end(engine, container);
     String last =
         CrashReasonFinder.in(text.substring(Math.max(0, text.length() - LAST_CHARACTERS)));
     return last.isEmpty() ? "none" : last;

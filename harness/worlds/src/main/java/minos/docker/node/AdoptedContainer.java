@@ -113,4 +113,9 @@ public final class AdoptedContainer implements ServerProcess {
   public String lastWords() {
     return host.server().lastWords();
   }
+
+  @Override
+  public String recentOutput() {
+    return host.server().recentOutput();
+  }
 }

@@ -169,6 +169,16 @@ public final class ContainerNode extends HostNode {
     return Path.of("/proc", String.valueOf(processes.pid()), "root");
   }
 
+  /** Its first data folder, if this user can read that on this machine. */
+  public Optional<Path> readableData() {
+    try {
+      return Optional.of(HostDataFolders.of(engine, this).firstEntry().getValue())
+          .filter(Files::isReadable);
+    } catch (FaultNotInjected noVolume) {
+      return Optional.empty();
+    }
+  }
+
   /** Copies its output since its first start, and the files that its spec names. */
   public void collectLogs(Path folder) throws IOException {
     try {

@@ -2,14 +2,18 @@ package minos.docker.node;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,6 +26,8 @@ import minos.host.ServerProcess.Signal;
 import minos.host.net.HostRelay;
 import minos.local.LocalProgram;
 import minos.time.Polling;
+import minos.time.RealTime;
+import minos.time.WallClock;
 
 /** The processes of one container. */
 final class ContainerProcesses implements ServerProcess {
@@ -96,6 +102,25 @@ final class ContainerProcesses implements ServerProcess {
   public void followOutput(Consumer<String> listener) {
     follower = Optional.of(listener);
     ContainerLogs.follow(engine, id, listener);
+  }
+
+  @Override
+  public OptionalLong exitNanos() {
+    try {
+      Instant ended =
+          Instant.parse(
+              String.valueOf(
+                  engine.client().inspectContainerCmd(id).exec().getState().getFinishedAt()));
+      return OptionalLong.of(
+          RealTime.systemNanos() - Duration.between(ended, WallClock.now()).toNanos());
+    } catch (DockerException | DateTimeParseException | ArithmeticException e) {
+      return OptionalLong.empty(); // the engine has not recorded its end yet
+    }
+  }
+
+  @Override
+  public String recentOutput() {
+    return ContainerLogs.end(engine, id);
   }
 
   @Override

@@ -14,6 +14,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.NodeClock;
+import minos.cluster.ServerExit;
 import minos.cluster.StartProgress;
 import minos.host.Host;
 import minos.host.HostNode;
@@ -167,12 +168,19 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public List<String> deaths() {
-    List<String> deaths = new ArrayList<>();
+    return exits().stream().map(ServerExit::sentence).toList();
+  }
+
+  @Override
+  public List<ServerExit> exits() {
+    List<ServerExit> deaths = new ArrayList<>();
     for (HostNode node : nodes) {
       try {
         node.death().ifPresent(deaths::add);
       } catch (FaultNotInjected e) {
-        deaths.add(node.name() + " does not report whether it is running: " + e.getMessage());
+        deaths.add(
+            ServerExit.described(
+                node.name() + " does not report whether it is running: " + e.getMessage()));
       }
     }
     return deaths;

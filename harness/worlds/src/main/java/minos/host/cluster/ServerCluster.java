@@ -21,6 +21,7 @@ import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.cluster.Roles;
+import minos.cluster.ServerExit;
 import minos.cluster.StartProgress;
 import minos.cluster.StoreEvent;
 import minos.time.Time;
@@ -72,6 +73,16 @@ public class ServerCluster implements Cluster {
   @Override
   public List<String> deaths() {
     return servers.deaths();
+  }
+
+  @Override
+  public List<ServerExit> exits() {
+    return servers.exits();
+  }
+
+  @Override
+  public Map<String, Path> remains() {
+    return servers.remains();
   }
 
   @Override

@@ -88,6 +88,11 @@ final class RemoteProcess implements ServerProcess {
   }
 
   @Override
+  public String recentOutput() {
+    return orNothing("tail -c 1000000 " + host.folder() + "/output");
+  }
+
+  @Override
   public String lastWords() {
     String last = CrashReasonFinder.in(orNothing("tail -c 16384 " + host.folder() + "/output"));
     return last.isEmpty() ? "none" : last;

@@ -2,6 +2,7 @@ package minos.host.syscall;
 
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
+import org.jspecify.annotations.Nullable;
 
 /** The functions of the C library that Java does not have. Only for systems with 64 bits. */
 final class Libc {
@@ -30,6 +31,9 @@ final class Libc {
   static native long syscall(long number, long base, byte[] name, long how, long what, byte[] out);
 
   static native int open(byte[] name, int flags, int mode);
+
+  static native int prlimit(
+      int process, int resource, long @Nullable [] limits, long @Nullable [] old);
 
   static native int close(int descriptor);
 }

@@ -14,6 +14,7 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.cluster.ServerExit;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
@@ -125,6 +126,11 @@ public final class MessagingProgramCluster implements Cluster {
   @Override
   public List<String> deaths() {
     return programs.diagnoses();
+  }
+
+  @Override
+  public List<ServerExit> exits() {
+    return programs.exits();
   }
 
   @Override

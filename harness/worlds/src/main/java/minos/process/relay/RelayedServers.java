@@ -22,6 +22,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.cluster.ServerExit;
 import minos.cluster.StartProgress;
 import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest.Setup;
@@ -325,6 +326,18 @@ public final class RelayedServers implements Servers {
   @Override
   public List<String> deaths() {
     return programs.diagnoses();
+  }
+
+  @Override
+  public List<ServerExit> exits() {
+    return programs.exits();
+  }
+
+  @Override
+  public Map<String, Path> remains() {
+    Map<String, Path> all = new TreeMap<>(programs.cores());
+    sites.forEach((node, site) -> all.put(node, site.data()));
+    return all;
   }
 
   @Override

@@ -43,7 +43,7 @@ final class ServerProgram implements RunningProgram {
       Runnable onListening)
       throws IOException {
     this.site = site;
-    this.program = ProcessTree.start(command, outputFiles, site.node(), true);
+    this.program = ProcessTree.startServer(command, outputFiles, site.node());
     time.offload(
         () -> Polling.until(startLimit, () -> ready.isDone() || listens()),
         listening -> {

@@ -66,6 +66,7 @@ public final class StyleSheet {
           .commands code{background:var(--well);padding:2px 6px}
           .log{max-height:420px;overflow:auto;border:1px solid var(--line)}.log td{font:12px/1.4 ui-monospace,Menlo,Consolas,monospace;padding:1px 10px;border:0;white-space:pre-wrap}
           .log td:first-child,.log td:nth-child(2){white-space:nowrap;width:1px}.moment td{color:var(--bad);border-top:1px solid var(--bad)!important}
+          pre.log{font:12px/1.4 ui-monospace,Menlo,Consolas,monospace;padding:8px 10px}
           .dots.fail,.cells.fail{stroke:var(--fail)}a{color:var(--ok)}
           @media(max-width:700px){body{padding:12px 12px 40px}.commands{display:block}.commands dd{margin:0 0 8px}
           .scroll table.core,.core tbody,.core tr{display:block;min-width:0}.core tr:first-child,.core td:empty{display:none}

@@ -4,6 +4,7 @@ import java.util.List;
 import minos.check.Verdict;
 import minos.fault.FaultRecord;
 import minos.history.History;
+import minos.outcome.Outcome;
 import minos.run.Coverage;
 
 /**
@@ -12,11 +13,11 @@ import minos.run.Coverage;
  * @param history empty if it does not fit in memory
  * @param faults empty if the run was aborted
  */
-public record RunOutcome(
+public record FinishedRun(
     RunFolder folder,
     RunInfo info,
     History history,
-    Verdict verdict,
+    Outcome outcome,
     List<FaultRecord> faults,
     Coverage coverage,
     long checkNanos) {
@@ -25,9 +26,13 @@ public record RunOutcome(
    * Marks the run as the smallest that shrinking found, in {@code run.json} and in the returned
    * copy.
    */
-  public RunOutcome shrunk(String how) throws FileAccessException {
+  public FinishedRun shrunk(String how) throws FileAccessException {
     RunInfo smallest = info.shrunk(how);
     smallest.writeTo(folder);
-    return new RunOutcome(folder, smallest, history, verdict, faults, coverage, checkNanos);
+    return new FinishedRun(folder, smallest, history, outcome, faults, coverage, checkNanos);
+  }
+
+  public Verdict verdict() {
+    return outcome.verdict();
   }
 }

@@ -1,0 +1,95 @@
+package minos.execution;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.json.JsonTrees;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
+import minos.results.FileAccessException;
+import minos.results.logs.NodeLogs;
+import minos.untested.NotTested;
+
+/**
+ * Evaluates the assertions that the SDKs of Antithesis write as lines of JSON, over all nodes and
+ * restarts.
+ */
+final class AntithesisAssertions {
+  private static final String FIELD = "antithesis_assert";
+
+  private final Predicate<NodeLogs.Line> isExcused;
+
+  /** All by their message, which identifies an assertion. */
+  private final Map<String, Finding> failed = new TreeMap<>();
+
+  private final Set<String> mustHoldOnce = new TreeSet<>();
+  private final Set<String> held = new HashSet<>();
+
+  AntithesisAssertions(Predicate<NodeLogs.Line> isExcused) {
+    this.isExcused = isExcused;
+  }
+
+  void read(NodeLogs logs) throws FileAccessException {
+    logs.scan(text -> text.contains(FIELD), this::add);
+  }
+
+  void add(NodeLogs.Line line) {
+    JsonTrees.tryParse(line.text())
+        .map(json -> json.get(FIELD))
+        .ifPresent(assertion -> add(line, assertion));
+  }
+
+  private void add(NodeLogs.Line line, JsonNode assertion) {
+    String message = assertion.path("message").asText();
+    String type = assertion.path("assert_type").asText();
+    boolean mustHit = assertion.path("must_hit").asBoolean();
+    if (mustHit) {
+      mustHoldOnce.add(message);
+    }
+    // A line without a hit only declares that the assertion exists.
+    if (!assertion.path("hit").asBoolean()) {
+      return;
+    }
+    // 'reachable' and 'unreachable' differ only in whether they must be hit.
+    boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
+    if (holds) {
+      held.add(message);
+    } else if (!type.equals("sometimes") && !isExcused.test(line)) {
+      String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
+      failed.putIfAbsent(
+          message,
+          Finding.of(RunCheck.LOG_REPORTS, true, List.of(sentence))
+              .with(
+                  new Signature("failed assertion: " + message, List.of()),
+                  Finding.Evidence.at(
+                      line.node(),
+                      OptionalLong.empty(),
+                      "location: %.500s\ndetails: %.2000s"
+                          .formatted(assertion.path("location"), assertion.path("details")))));
+    }
+  }
+
+  List<Finding> findings() {
+    return List.copyOf(failed.values());
+  }
+
+  Stream<NotTested> notTested() {
+    return mustHoldOnce.stream()
+        .filter(message -> !held.contains(message) && !failed.containsKey(message))
+        .map(message ->
+            new NotTested(
+                NotTested.Kind.OPERATIONS,
+                NotTested.Importance.HIGH,
+                "the assertion '" + message + "'",
+                "it never held",
+                "raise --time, or use other faults"));
+  }
+}

@@ -1,0 +1,35 @@
+package minos.outcome;
+
+import java.util.Locale;
+import minos.check.Validity;
+import minos.check.anomaly.Isolation;
+
+/**
+ * The first words of a report, such as {@code NOT LINEARIZABLE} or {@code SERVER FAILED}.
+ *
+ * @param validity decides the exit code
+ */
+public record Headline(Validity validity, String words) {
+  public static final String LINEARIZABLE = "linearizable";
+
+  /**
+   * The property that a checker verifies: the consistency model after which it is named, otherwise
+   * {@code valid}.
+   */
+  public static String property(String checker) {
+    boolean known = checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
+    return known ? checker : "valid";
+  }
+
+  /** Says whether a history has a {@link #property}. */
+  public static Headline of(Validity validity, String property) {
+    String name = property.toUpperCase(Locale.ROOT);
+    return new Headline(
+        validity,
+        switch (validity) {
+          case VALID -> name;
+          case UNKNOWN -> "UNKNOWN";
+          case INVALID -> "NOT " + name;
+        });
+  }
+}

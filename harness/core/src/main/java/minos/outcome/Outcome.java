@@ -1,0 +1,193 @@
+package minos.outcome;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.history.Operation;
+import minos.outcome.stack.Signature;
+
+/**
+ * What a run has shown: what is wrong with the store, and why a pass would mean less. Runs, hunts,
+ * shrinking and suites decide from this; a {@link Verdict} is only rendered from it.
+ *
+ * @param history the verdict of the workload's checker; valid until that has run
+ * @param findings each occurrence, also of the same bug at several nodes
+ * @param checks those that were made, whatever they gave
+ */
+public record Outcome(
+    Verdict history, List<Finding> findings, List<Doubt> doubts, Set<RunCheck> checks) {
+  public static final Outcome EMPTY =
+      new Outcome(Verdict.valid(Headline.LINEARIZABLE), List.of(), List.of(), Set.of());
+
+  /** The outcome of a run that could not go on. */
+  public static Outcome aborted(String why) {
+    return EMPTY.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, List.of(why)));
+  }
+
+  /** Decides the first words of every report, and the exit code. */
+  public Headline headline() {
+    Validity validity = history.validity().and(validity(findings, doubts));
+    if (failure().isPresent()) {
+      return new Headline(validity, failure().get().words().toUpperCase(Locale.ROOT));
+    }
+    return Headline.of(
+        validity,
+        Headline.property(isViolatedOutsideHistory() ? RunCheck.RUN.label() : history.checker()));
+  }
+
+  public Validity validity() {
+    return headline().validity();
+  }
+
+  static Validity validity(List<Finding> findings, List<Doubt> doubts) {
+    if (findings.stream().anyMatch(Finding::isViolation)) {
+      return Validity.INVALID;
+    }
+    return findings.isEmpty() && doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
+  }
+
+  /** Whether it is invalid although its history is not. */
+  public boolean isViolatedOutsideHistory() {
+    return history.validity() != Validity.INVALID
+        && findings.stream().anyMatch(Finding::isViolation);
+  }
+
+  /** How the store has failed, if it has only crashed or hung. */
+  public Optional<StoreFailure> failure() {
+    List<Optional<StoreFailure>> all =
+        findings.stream().map(it -> StoreFailure.foundBy(it.check())).toList();
+    return all.contains(Optional.<StoreFailure>empty())
+        ? Optional.empty()
+        : all.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
+  }
+
+  /**
+   * One finding for each bug, the most telling first. That crashed servers do not answer is no
+   * further bug.
+   */
+  public List<Finding> distinctFindings() {
+    Map<Signature, Finding> distinct = new LinkedHashMap<>();
+    findings.stream()
+        .filter(
+            finding -> finding.check() != RunCheck.RECOVERY || foundBy(RunCheck.NODES).isEmpty())
+        .sorted(Comparator.comparing(Finding::kind))
+        .forEach(finding -> distinct.putIfAbsent(finding.signature(), finding));
+    return List.copyOf(distinct.values());
+  }
+
+  public List<Finding> foundBy(RunCheck check) {
+    return findings.stream().filter(finding -> finding.check() == check).toList();
+  }
+
+  public boolean isDoubtedBy(RunCheck check) {
+    return doubts.stream().anyMatch(doubt -> doubt.check() == check);
+  }
+
+  /** The doubts that are worth printing, causes first. */
+  public List<Doubt> causes() {
+    boolean isExplained =
+        doubts.stream().anyMatch(doubt -> doubt.rank() == Doubt.Rank.CAUSE)
+            || findings.stream()
+                .anyMatch(finding -> StoreFailure.foundBy(finding.check()).isPresent());
+    return doubts.stream()
+        .filter(doubt -> doubt.rank() != Doubt.Rank.CONSEQUENCE || !isExplained)
+        .filter(doubt -> doubt.rank() != Doubt.Rank.HINT || history.validity() != Validity.INVALID)
+        .sorted(Comparator.comparing(Doubt::rank))
+        .toList();
+  }
+
+  /** Whether it is invalid for something that only {@code --check-nodes} makes a violation. */
+  public boolean hasViolationOfNodes() {
+    return Stream.of(RunCheck.NODES, RunCheck.INVARIANTS, RunCheck.LIVENESS)
+        .flatMap(check -> foundBy(check).stream())
+        .anyMatch(Finding::isViolation);
+  }
+
+  /** The released form, as in {@code verdict.json}. */
+  public Verdict verdict() {
+    return new VerdictRenderer(this).whole();
+  }
+
+  /** The part of the {@link #verdict} that is about the run itself. */
+  public Verdict verdictOnRun() {
+    return new VerdictRenderer(this).run();
+  }
+
+  /**
+   * Replaces the verdict on the history, and with it the contradictions.
+   *
+   * @param operations tell a stale read from a lost write; may be empty
+   */
+  public Outcome withHistory(Verdict verdict, List<Operation> operations) {
+    Stream<Finding> others =
+        findings.stream().filter(finding -> finding.check() != RunCheck.HISTORY);
+    List<Finding> found = Symptoms.findings(RunCheck.HISTORY, verdict, operations);
+    return new Outcome(verdict, Stream.concat(found.stream(), others).toList(), doubts, checks);
+  }
+
+  /** Adds the result of a check: a violation if it is invalid, and doubts if it is unknown. */
+  public Outcome with(RunCheck check, Verdict verdict) {
+    List<String> unknown = verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
+    return checkedBy(check)
+        .withFindings(Symptoms.findings(check, verdict, List.of()))
+        .withDoubts(Doubt.of(check, Doubt.Rank.INDEPENDENT, unknown));
+  }
+
+  public Outcome checkedBy(RunCheck... more) {
+    return new Outcome(
+        history,
+        findings,
+        doubts,
+        Stream.concat(checks.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet()));
+  }
+
+  public Outcome withFindings(List<Finding> more) {
+    return new Outcome(
+        history, Stream.concat(findings.stream(), more.stream()).toList(), doubts, checks);
+  }
+
+  public Outcome withDoubts(List<Doubt> more) {
+    return new Outcome(
+        history, findings, Stream.concat(doubts.stream(), more.stream()).toList(), checks);
+  }
+
+  public Outcome withoutDoubts(Predicate<Doubt> unwanted) {
+    return new Outcome(
+        history, findings, doubts.stream().filter(unwanted.negate()).toList(), checks);
+  }
+
+  /** For a run that was stopped at its finding on purpose. */
+  public Outcome withoutDoubtsOfEarlyEnd() {
+    return withoutDoubts(doubt -> doubt.check().needsWholeRun());
+  }
+
+  /** Changes the findings of one check. */
+  public Outcome map(RunCheck check, UnaryOperator<Finding> change) {
+    return new Outcome(
+        history,
+        findings.stream().map(it -> it.check() == check ? change.apply(it) : it).toList(),
+        doubts,
+        checks);
+  }
+
+  /** A copy with other texts, such as without secrets. */
+  public Outcome mapTexts(UnaryOperator<String> change) {
+    return new Outcome(
+        history,
+        findings.stream().map(finding -> finding.mapTexts(change)).toList(),
+        doubts.stream()
+            .map(it -> new Doubt(it.check(), it.rank(), it.reason().mapTexts(change)))
+            .toList(),
+        checks);
+  }
+}

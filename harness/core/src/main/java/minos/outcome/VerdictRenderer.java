@@ -1,0 +1,85 @@
+package minos.outcome;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.proof.Reasons;
+
+/**
+ * Renders an outcome as a tree of verdicts: one for the history, and one for the run with a part
+ * for each check.
+ */
+record VerdictRenderer(Outcome outcome) {
+  /**
+   * Without a violation, the reasons of the run come first, since they may explain those of the
+   * history.
+   */
+  Verdict whole() {
+    Verdict history = outcome.history();
+    Verdict run = run();
+    if (outcome.isViolatedOutsideHistory()) {
+      return new Verdict(outcome.validity(), run.checker(), run.reasons(), List.of(history, run));
+    }
+    List<String> reasons =
+        history.validity() == Validity.INVALID
+            ? Reasons.concat(history.reasons(), run.reasons())
+            : Reasons.concat(run.reasons(), history.reasons());
+    return new Verdict(outcome.validity(), history.checker(), reasons, List.of(history, run));
+  }
+
+  Verdict run() {
+    List<Finding> findings =
+        outcome.findings().stream()
+            .filter(finding -> finding.check() != RunCheck.HISTORY)
+            .sorted(
+                Comparator.comparing((Finding it) -> StoreFailure.foundBy(it.check()).isPresent())
+                    .thenComparing(Finding::check))
+            .toList();
+    List<Verdict> parts =
+        Stream.of(RunCheck.values()).filter(this::hasPart).map(this::part).toList();
+    return new Verdict(
+        Outcome.validity(findings, outcome.doubts()),
+        RunCheck.RUN.label(),
+        reasons(findings, outcome.causes()),
+        parts);
+  }
+
+  private boolean hasPart(RunCheck check) {
+    return check != RunCheck.HISTORY
+        && check != RunCheck.RUN
+        && (outcome.checks().contains(check)
+            || outcome.isDoubtedBy(check)
+            || !outcome.foundBy(check).isEmpty());
+  }
+
+  private Verdict part(RunCheck check) {
+    List<Finding> findings = outcome.foundBy(check);
+    List<Doubt> doubts = outcome.doubts().stream().filter(doubt -> doubt.check() == check).toList();
+    Validity validity = Outcome.validity(findings, doubts);
+    List<String> reasons = reasons(findings, doubts);
+    // In the released form, a further part names a crash or a hang.
+    List<Verdict> failure =
+        findings.isEmpty()
+            ? List.of()
+            : StoreFailure.foundBy(check).stream()
+                .map(
+                    it -> new Verdict(validity, it.label(), List.of(reasons.getFirst()), List.of()))
+                .toList();
+    return new Verdict(
+        validity,
+        check.label(),
+        reasons,
+        failure,
+        findings.stream().flatMap(it -> it.evidence().counterexample().stream()).findFirst());
+  }
+
+  private static List<String> reasons(List<Finding> findings, List<Doubt> doubts) {
+    return Reasons.of(
+        Stream.concat(
+                findings.stream().flatMap(it -> it.reasons().stream()),
+                doubts.stream().map(Doubt::reason))
+            .toList());
+  }
+}

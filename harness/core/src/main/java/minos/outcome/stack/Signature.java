@@ -1,0 +1,38 @@
+package minos.outcome.stack;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import minos.text.Sha256;
+
+/**
+ * What identifies a finding, over seeds, nodes, moved lines and versions of Minos.
+ *
+ * @param reason without numbers, addresses and folders
+ * @param frames names of functions
+ */
+public record Signature(String reason, List<String> frames) {
+  private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");
+  private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
+  private static final Pattern NUMBERS = Pattern.compile("N(?:\\W{1,3}N\\b){1,100}");
+  private static final int REASON_MAX = 200;
+
+  /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */
+  public static Signature of(String message, List<String> frames) {
+    String masked =
+        WORD.matcher(FOLDERS.matcher(message).replaceAll(""))
+            .replaceAll(
+                word -> word.group().chars().anyMatch(Character::isDigit) ? "N" : word.group());
+    String reason = NUMBERS.matcher(masked).replaceAll("N").replaceAll("\\s+", " ").strip();
+    return new Signature(reason.substring(0, Math.min(reason.length(), REASON_MAX)), frames);
+  }
+
+  /** Eight hex digits. */
+  public String fingerprint() {
+    return HexFormat.of().formatHex(Sha256.of(reason + "\n" + String.join("\n", frames)), 0, 4);
+  }
+
+  public String inWords() {
+    return frames.isEmpty() ? reason : reason + ", in " + String.join(", ", frames);
+  }
+}

@@ -1,0 +1,77 @@
+package minos.outcome.stack;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the threads that cause a hang among all threads of its servers. */
+public final class ThreadDump {
+  private static final int STACKS_MAX = 6;
+
+  /** Stacks that agree in so many functions count as one. */
+  private static final int COMPARED_FRAMES = 4;
+
+  /** In Go, Java, C and Rust, and in the last line of a stack of Python. */
+  private static final Pattern WAITS_FOR_LOCK =
+      Pattern.compile(
+          "sync\\.\\(\\*(RW)?Mutex\\)|\\[chan send|State:"
+              + " BLOCKED|Lock\\.lock|lll_lock_wait|pthread_(mutex|rwlock)_\\w*lock|_contended|(\\n"
+              + " +with |\\.acquire\\().*[\\s^~]*\\z");
+
+  private ThreadDump() {}
+
+  private record Group(String node, List<String> frames, List<String> stacks) {
+    String text() {
+      return "%s, %d %s:\n%s"
+          .formatted(
+              node,
+              stacks.size(),
+              stacks.size() == 1 ? "thread" : "threads like this",
+              ErrorReport.excerpt(stacks.getFirst().strip()));
+    }
+  }
+
+  /**
+   * The threads of a deadlock wait for a lock, each at a place of its own, while the requests that
+   * pile up behind them have the same stack. So the rarest stacks identify the hang. If no thread
+   * waits for a lock, the stacks are only shown: those of an idle server differ by chance.
+   *
+   * @param dumps by node
+   */
+  public static ErrorReport summarize(String reason, SortedMap<String, String> dumps) {
+    List<Group> blocked = groups(dumps, WAITS_FOR_LOCK.asPredicate());
+    List<String> frames =
+        blocked.stream()
+            .filter(group -> group.stacks().size() == blocked.getFirst().stacks().size())
+            .map(group -> group.frames().getFirst())
+            .distinct()
+            .sorted()
+            .toList();
+    List<Group> shown = blocked.isEmpty() ? groups(dumps, any -> true) : blocked;
+    return new ErrorReport(
+        new Signature(reason, frames),
+        shown.stream().limit(STACKS_MAX).map(Group::text).collect(Collectors.joining("\n\n")));
+  }
+
+  /** The smallest first. */
+  private static List<Group> groups(SortedMap<String, String> dumps, Predicate<String> wanted) {
+    List<Group> groups = new ArrayList<>();
+    dumps.forEach((node, dump) ->
+        StackFrames.stacks(dump).stream()
+            .filter(wanted)
+            .collect(
+                Collectors.groupingBy(
+                    stack -> StackFrames.top(stack, COMPARED_FRAMES),
+                    LinkedHashMap::new,
+                    Collectors.toList()))
+            .forEach((frames, stacks) -> groups.add(new Group(node, frames, stacks))));
+    groups.removeIf(group -> group.frames().isEmpty());
+    groups.sort(Comparator.comparingInt(group -> group.stacks().size()));
+    return groups;
+  }
+}

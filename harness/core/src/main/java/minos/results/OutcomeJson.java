@@ -1,0 +1,111 @@
+package minos.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.json.JsonTrees;
+import minos.outcome.Doubt;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
+
+/**
+ * Writes the findings in {@code verdict.json}, and reads an outcome from the file of any version.
+ */
+final class OutcomeJson {
+  private static final String FINDINGS = "findings";
+
+  private OutcomeJson() {}
+
+  static void write(Outcome outcome, ObjectNode root) {
+    ArrayNode all = root.putArray(FINDINGS);
+    for (Finding finding : outcome.distinctFindings()) {
+      ObjectNode node =
+          all.addObject()
+              .put("fingerprint", finding.fingerprint())
+              .put("kind", finding.kind().words())
+              .put("check", finding.check().label())
+              .put("reason", finding.signature().reason());
+      finding.signature().frames().forEach(node.putArray("frames")::add);
+      finding.evidence().node().ifPresent(name -> node.put("node", name));
+      finding.evidence().nanos().ifPresent(nanos -> node.put("nanos", nanos));
+      if (!finding.evidence().report().isEmpty()) {
+        node.put("report", finding.evidence().report());
+      }
+    }
+  }
+
+  /**
+   * Has the first finding of each check but that of the history; empty if the cluster did not
+   * start.
+   */
+  static Optional<Outcome> read(Verdict whole, JsonNode root) {
+    return whole.parts().stream()
+        .filter(part -> part.checker().equals(RunCheck.RUN.label()))
+        .findFirst()
+        .map(run -> readRun(run, root));
+  }
+
+  private static Outcome readRun(Verdict run, JsonNode root) {
+    Outcome outcome = Outcome.EMPTY;
+    List<String> ownReasons = new ArrayList<>(run.reasons());
+    for (Verdict part : run.parts()) {
+      RunCheck check = RunCheck.labelled(part.checker());
+      ownReasons.removeAll(part.reasons());
+      if (isFinding(check, part)) {
+        Finding finding = Finding.of(check, part.validity() == Validity.INVALID, part.reasons());
+        outcome = outcome.withFindings(List.of(identified(finding, root)));
+      } else if (part.validity() == Validity.UNKNOWN) {
+        // The others were consequences.
+        List<String> printed = part.reasons().stream().filter(run.reasons()::contains).toList();
+        outcome =
+            outcome.withDoubts(
+                Doubt.of(
+                    check,
+                    check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT,
+                    printed));
+      } else {
+        outcome = outcome.checkedBy(check);
+      }
+    }
+    if (outcome.validity() != run.validity()) {
+      return outcome.with(
+          RunCheck.RUN, new Verdict(run.validity(), run.checker(), run.reasons(), List.of()));
+    }
+    return run.validity() == Validity.VALID
+        ? outcome
+        : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, ownReasons));
+  }
+
+  private static boolean isFinding(RunCheck check, Verdict part) {
+    return part.validity() == Validity.INVALID
+        || (part.validity() == Validity.UNKNOWN
+            && (check == RunCheck.NODES
+                || (check == RunCheck.RECOVERY && !part.parts().isEmpty())));
+  }
+
+  /** Versions before 0.5.0 stored no signatures. */
+  private static Finding identified(Finding finding, JsonNode root) {
+    for (JsonNode node : root.path(FINDINGS)) {
+      if (node.path("check").asText().equals(finding.check().label())) {
+        OptionalLong nanos =
+            node.has("nanos") ? OptionalLong.of(node.path("nanos").asLong()) : OptionalLong.empty();
+        return finding.with(
+            new Signature(node.path("reason").asText(), JsonTrees.texts(node.path("frames"))),
+            new Finding.Evidence(
+                Optional.ofNullable(node.path("node").textValue()),
+                nanos,
+                node.path("report").asText(),
+                Optional.empty()));
+      }
+    }
+    return finding;
+  }
+}

@@ -1,0 +1,24 @@
+package minos.report.html;
+
+import minos.outcome.Finding;
+import minos.report.html.chart.Html;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
+
+/** Shows each crash, report in a log, or hang, with what the servers have printed. */
+final class FindingSection {
+  private FindingSection() {}
+
+  static void write(MarkupWriter markup, RunReport run) {
+    for (Finding finding : run.serverFindings()) {
+      markup.leaf(
+          "h2", Character.toUpperCase(finding.title().charAt(0)) + finding.title().substring(1));
+      if (!finding.evidence().report().isEmpty()) {
+        markup.leaf("pre", finding.evidence().report(), "class", "log", "tabindex", 0);
+      }
+      if (finding.kind() == Finding.Kind.HANG) {
+        Html.note(markup, "The rarest stacks come first; all threads are in stacks-NODE.txt.");
+      }
+    }
+  }
+}

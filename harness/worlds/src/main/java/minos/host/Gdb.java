@@ -1,0 +1,63 @@
+package minos.host;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import minos.local.LocalProgram;
+
+/** Gets the stacks of native programs. All results are empty if gdb is missing or fails. */
+public final class Gdb {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final String ALL_THREADS = "thread apply all bt 30";
+
+  /** The first mapped file is the program. */
+  private static final Pattern MAPPED_FILE = Pattern.compile("(?m)^\\s*0x.*?\\s(/.*?)\\s*$");
+
+  private Gdb() {}
+
+  public static String threadsOf(long process) {
+    return ifStacks(run(ALL_THREADS, "-p", String.valueOf(process)));
+  }
+
+  public static String threadsIn(Path core) {
+    return inCore(ALL_THREADS, core);
+  }
+
+  public static String crashedThreadIn(Path core) {
+    return inCore("bt 30", core)
+        .lines()
+        .filter(line -> line.startsWith("#"))
+        .distinct()
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String inCore(String command, Path core) {
+    Matcher program = MAPPED_FILE.matcher(run("info proc mappings", "-c", core.toString()));
+    return program.find() ? ifStacks(run(command, program.group(1), core.toString())) : "";
+  }
+
+  private static String ifStacks(String output) {
+    return output.contains("\n#1 ") ? output : "";
+  }
+
+  private static String run(String command, String... target) {
+    return LocalProgram.find("gdb").isEmpty()
+        ? ""
+        : LocalProgram.of(
+                "gdb",
+                "-nx",
+                "-batch",
+                "-iex",
+                "set auto-load python-scripts off",
+                "-iex",
+                "set print frame-arguments none",
+                "-ex",
+                command)
+            .and(target)
+            .with("DEBUGINFOD_URLS", "")
+            .run(LIMIT)
+            .output();
+  }
+}

@@ -1,0 +1,112 @@
+package minos.host;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import minos.cluster.FaultNotInjected;
+import minos.local.LocalProgram;
+import minos.time.Polling;
+
+/**
+ * Gets the stacks of a server: from its runtime, which prints them on a signal, or else from gdb.
+ */
+public final class StackDumper {
+  private static final Duration PRINT_LIMIT = Duration.ofSeconds(3);
+  private static final Duration QUIET = Duration.ofMillis(300);
+  private static final int PROCESSES_MAX = 8;
+  private static final Pattern WRAPPER =
+      Pattern.compile("(ba|da|a|z)?sh|busybox|go|cargo|tee|sleep|tini|docker-init");
+
+  private StackDumper() {}
+
+  /**
+   * Dumps processes of this machine; that ends those in Go and Node.js.
+   *
+   * @param output all that they have printed from now on
+   */
+  public static String dump(List<Long> processes, Supplier<String> output) {
+    StringBuilder fromGdb = new StringBuilder();
+    boolean hasSignalled = false;
+    for (long process :
+        processes.stream()
+            .filter(it -> !WRAPPER.matcher(program(it)).matches())
+            .limit(PROCESSES_MAX)
+            .toList()) {
+      Optional<String> signal = signalOfRuntime(process);
+      if (signal.isPresent()) {
+        hasSignalled |=
+            LocalProgram.of("kill", "-" + signal.get(), String.valueOf(process))
+                .run(PRINT_LIMIT)
+                .succeeded();
+      } else {
+        fromGdb.append("\n\n").append(Gdb.threadsOf(process));
+      }
+    }
+    return ((hasSignalled ? await(output) : "") + fromGdb).strip();
+  }
+
+  /**
+   * Dumps a server on a host. If its processes are on another machine, only Java and Go give
+   * stacks.
+   */
+  static String dump(ServerProcess server, List<Long> localProcesses) throws FaultNotInjected {
+    String before = server.recentOutput();
+    String lastLines = before.substring(Math.max(0, before.length() - 1_000));
+    Supplier<String> output =
+        () -> {
+          String now = server.recentOutput();
+          int at = now.indexOf(lastLines);
+          return at < 0 ? now : now.substring(at + lastLines.length());
+        };
+    if (!localProcesses.isEmpty()) {
+      return dump(localProcesses, output);
+    }
+    server.signal(ServerProcess.Signal.QUIT);
+    return await(output);
+  }
+
+  /** Waits until an output has begun and stopped growing. */
+  private static String await(Supplier<String> output) {
+    boolean unused =
+        Polling.until(
+            PRINT_LIMIT,
+            () -> {
+              int before = output.get().length();
+              Polling.pause(QUIET);
+              return before > 0 && output.get().length() == before;
+            });
+    return output.get();
+  }
+
+  private static String program(long process) {
+    String command = ProcessHandle.of(process).flatMap(it -> it.info().command()).orElse("");
+    return command.substring(command.lastIndexOf('/') + 1);
+  }
+
+  private static Optional<String> signalOfRuntime(long process) {
+    String program = program(process);
+    if (program.matches("node(js)?")) {
+      return Optional.of("INT");
+    }
+    return program.matches("java|[Pp]ython[\\d.]*") || isGo(process)
+        ? Optional.of("QUIT")
+        : Optional.empty();
+  }
+
+  /** Its build id is a note of type 4 and the name Go, near the start of the file. */
+  private static boolean isGo(long process) {
+    try (InputStream program = Files.newInputStream(Path.of("/proc/" + process + "/exe"))) {
+      return new String(program.readNBytes(1 << 16), StandardCharsets.ISO_8859_1)
+          .contains("\4\0\0\0Go\0\0");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

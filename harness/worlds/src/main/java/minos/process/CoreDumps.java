@@ -1,0 +1,63 @@
+package minos.process;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import minos.host.syscall.CoreLimit;
+
+/**
+ * Collects the core dump of a server, where the kernel writes these into the folder of the program.
+ */
+final class CoreDumps {
+  private static final Path PATTERN = Path.of("/proc/sys/kernel/core_pattern");
+
+  /** Those of SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+  private static final Set<Integer> EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
+
+  private CoreDumps() {}
+
+  /**
+   * Moves the core dump of a new process to a file, if it leaves one.
+   *
+   * @return completes after its exit, with whether the file is its core dump; an earlier one is not
+   *     replaced
+   */
+  static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
+    // The kernel would replace a file of the user's with that name.
+    if (!hasPlainPattern() || Files.exists(folder.resolve("core"))) {
+      return CompletableFuture.completedFuture(false);
+    }
+    CoreLimit.raise(process.pid());
+    return process
+        .onExit()
+        .thenApply(ended ->
+            EXIT_CODES.contains(ended.exitValue())
+                && (move(folder.resolve("core." + ended.pid()), target)
+                    || move(folder.resolve("core"), target)));
+  }
+
+  private static boolean hasPlainPattern() {
+    try (BufferedReader pattern = Files.newBufferedReader(PATTERN)) {
+      return List.of("core", "core.%p").contains(String.valueOf(pattern.readLine()));
+    } catch (IOException e) {
+      return false; // not Linux
+    }
+  }
+
+  private static boolean move(Path core, Path target) {
+    if (!Files.isRegularFile(core)) {
+      return false;
+    }
+    try {
+      Files.move(core, target);
+      return true;
+    } catch (IOException e) {
+      boolean unused = core.toFile().delete();
+      return false;
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package minos.process;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.ServerExit;
+import minos.host.Gdb;
+import minos.host.StackDumper;
+import minos.time.Polling;
+
+/**
+ * Keeps the crashes of one node's programs, and gets their stacks. Used under the lock of the node.
+ */
+final class ProcessDiagnostics {
+  private static final int CRASHES_MAX = 10;
+  private static final Duration CORE_LIMIT = Duration.ofSeconds(10);
+
+  private final String node;
+  private final ProgramOutput output;
+  private final Map<ProcessTree, ServerExit> crashes = new LinkedHashMap<>();
+  private int starts;
+  private ProgramOutput.Position start = new ProgramOutput.Position(0, 0);
+
+  ProcessDiagnostics(String node, ProgramOutput output) {
+    this.node = node;
+    this.output = output;
+  }
+
+  void beforeStart() {
+    starts++;
+    start = output.position(node);
+  }
+
+  /** The last output of the latest program, with its exit code if it has ended. */
+  String lastWords(ProcessTree program) {
+    String words = output.lastOutput(node);
+    return program.fate()
+        + (starts > 1 && program.state().isGone() ? " after a restart" : "")
+        + (words.isEmpty() ? " without any output" : "; last output: " + words);
+  }
+
+  /** Records the exit of the latest program, once. */
+  void addCrash(ProcessTree program) {
+    if (crashes.size() < CRASHES_MAX) {
+      crashes.putIfAbsent(
+          program,
+          new ServerExit(
+              node,
+              node + " " + lastWords(program),
+              program.fate(),
+              OptionalLong.of(program.exitNanos()),
+              output.since(node, start),
+              ""));
+    }
+  }
+
+  /**
+   * The crashes so far. Only the first signal has a core dump, so later exits of the same status
+   * are left out.
+   *
+   * @param diagnosis describes the first one, with the node's violations of its protocol
+   */
+  List<ServerExit> exits(String diagnosis) {
+    List<ServerExit> all = new ArrayList<>();
+    crashes.forEach((program, exit) -> {
+      if (all.stream()
+          .noneMatch(earlier ->
+              !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()))) {
+        all.add(
+            program.hasLeftCore()
+                ? exit.withCoreStack(Gdb.crashedThreadIn(output.core(node)))
+                : exit);
+      }
+    });
+    if (all.isEmpty()) {
+      return List.of(ServerExit.described(diagnosis));
+    }
+    all.set(0, all.getFirst().describedAs(diagnosis));
+    return all;
+  }
+
+  String dumpStacks(ProcessTree program) throws FaultNotInjected {
+    ProgramOutput.Position before = output.position(node);
+    String stacks = StackDumper.dump(program.processes(), () -> output.since(node, before));
+    if (!stacks.isEmpty() || program.processes().size() != 1) {
+      return stacks;
+    }
+    // With Yama, as on Ubuntu, gdb may not attach, but it can read a core dump.
+    program.signal("ABRT");
+    boolean hasEnded = Polling.until(CORE_LIMIT, () -> program.state().isGone());
+    return output.since(node, before)
+        + (hasEnded && program.hasLeftCore() ? Gdb.threadsIn(output.core(node)) : "");
+  }
+}
