@@ -51,7 +51,10 @@ final class SanitizerReports {
       // UBSan of GCC ends with an empty line.
       if (ErrorReport.SANITIZER_END.matcher(line.text()).find()
           || (line.text().isEmpty() && current.getFirst().text().contains("runtime error"))) {
-        end(true);
+        // Go begins and ends a report with the same line.
+        end(
+            !line.text().startsWith("=")
+                || current.stream().anyMatch(it -> it.text().startsWith("Goroutine ")));
       }
     }
   }

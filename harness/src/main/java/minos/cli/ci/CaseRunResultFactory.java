@@ -114,12 +114,12 @@ public final class CaseRunResultFactory {
                     ? "not linearizable"
                     : "failed check of " + first.check().label());
     if (first.kind() != Finding.Kind.CONTRADICTION && first.isIdentified()) {
+      String words =
+          first.kind() == Finding.Kind.HANG
+              ? "in " + String.join(", ", first.signature().frames())
+              : "with " + first.signature().inWords();
       return new CaseRunResult.Finding(
-          anomaly,
-          "(" + Paint.harmless(first.signature().inWords()) + ")",
-          first.fingerprint(),
-          Optional.empty(),
-          knownBug);
+          anomaly, Paint.harmless(words), first.fingerprint(), Optional.empty(), knownBug);
     }
     // All aggregate checks have this one name for what they find.
     anomaly =

@@ -10,10 +10,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.TestCommandLine;
+import minos.cluster.PowerLossRule;
+import minos.cluster.World;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
+import minos.results.FileAccessException;
 import minos.results.Scenario;
 import minos.run.RunDescription;
+import minos.run.RunOptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -95,5 +103,39 @@ class ScenarioReplayTest {
 
   private static Scenario scenario(int failedOfTen) {
     return new Scenario(List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10, Optional.empty());
+  }
+
+  @Test
+  void confirms_nothing_if_it_has_never_failed() {
+    assertEquals(Validity.UNKNOWN, replay(0).validity(List.of(Validity.VALID), 1));
+    assertEquals(Validity.VALID, replay(9).validity(List.of(Validity.VALID), 1));
+  }
+
+  @Test
+  void keeps_the_rule_of_its_power_loss_which_is_posix_in_files_that_name_none(@TempDir Path folder)
+      throws Exception {
+    minos.run.Test test = minos.run.Test.of(OPTIONS.with(RunOptions.IN, World.PROCESS));
+    FaultScript.Entry loss =
+        new FaultScript.Entry(Fault.byLabel("power-loss-all").orElseThrow(), 0, OptionalLong.of(1));
+    String json =
+        new Scenario(
+                List.of(),
+                test.with(
+                    test.faults().scripted(Optional.of(new FaultScript("shrunk", List.of(loss))))),
+                1,
+                1,
+                Optional.empty())
+            .toJson();
+
+    assertEquals(PowerLossRule.LINUX, rule(Files.writeString(folder.resolve("new"), json)));
+    assertEquals(
+        PowerLossRule.POSIX,
+        rule(
+            Files.writeString(
+                folder.resolve("old"), json.replace("\"power-loss\" : \"linux\"", ""))));
+  }
+
+  private static PowerLossRule rule(Path file) throws FileAccessException {
+    return PowerLossRule.in(Scenario.in(file).orElseThrow().test().clients().settings().values());
   }
 }

@@ -85,7 +85,7 @@ final class ProcessNode implements ServerNode {
     rememberCrash();
     try {
       if (!begin().ready().get(launcher.startLimit(name).toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new FaultNotInjected(name + " ended before it was ready");
+        throw new FaultNotInjected(name + " ended before it was ready: it " + lastWords());
       }
     } catch (TimeoutException e) {
       throw new FaultNotInjected(
@@ -354,7 +354,7 @@ final class ProcessNode implements ServerNode {
   synchronized Optional<String> diagnosis() {
     Optional<String> violation = violations.inWords();
     boolean died = hasFailed();
-    if (crashes > 0 && !died) {
+    if (crashes > 0) {
       return violation.map(it -> name + " " + it); // it has the last output already
     }
     return violation.isPresent() || died

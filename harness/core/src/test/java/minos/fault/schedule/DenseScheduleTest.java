@@ -291,4 +291,14 @@ class DenseScheduleTest {
     assertTrue(
         Collections.indexOfSubList(first, List.of(other, "kill-leader")) > 0, first::toString);
   }
+
+  @Test
+  void begins_with_a_power_loss_of_all_nodes_right_after_a_write() {
+    for (int seed = 0; seed < 10; seed++) {
+      FaultAction.Inject first =
+          injections(actions(FAULTS + ",power-loss", 3, 250 * MILLISECOND, seed)).getFirst();
+      assertEquals("power-loss-all", first.fault().label());
+      assertEquals(Kind.WRITE, first.trigger().orElseThrow().event());
+    }
+  }
 }

@@ -1,0 +1,91 @@
+package minos.host.syscall;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import minos.cluster.CallPoint;
+import minos.cluster.Node;
+import minos.cluster.PowerLossRule;
+import minos.cluster.SystemCalls;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A fault at a system call")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class CallStrikerTest {
+  @TempDir private Path root = Path.of(".");
+
+  private record Server(Process process) implements Node {
+    @Override
+    public String name() {
+      return "n1";
+    }
+
+    @Override
+    public void kill() {
+      process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void start() {
+      throw new AssertionError("no restart was asked for");
+    }
+
+    @Override
+    public void pause() {
+      throw new AssertionError("no pause was asked for");
+    }
+
+    @Override
+    public void resume() {
+      throw new AssertionError("no pause was asked for");
+    }
+
+    @Override
+    public State state() {
+      return process.isAlive() ? State.RUNNING : State.GONE;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "hold 0 ms; kill | GONE | {new=x} | {new=x}",
+        "hold 60000 ms; go on | RUNNING | {new=x} | {a=x}"
+      })
+  void kills_or_holds_the_server_before_that_call(
+      String action, Node.State state, String meanwhile, String afterRelease) throws Exception {
+    SupervisedScripts.requireSupervisor();
+    Path data = Files.createDirectory(root.resolve("data"));
+    String calls = "until (-e '../end') { unlink 'a'; append 'new', 'x'; rename 'new', 'a' }";
+    try (ProcessSupervisor supervisor =
+        SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false)) {
+      Server server =
+          new Server(supervisor.around(SupervisedScripts.fileCalls(data, calls)).start());
+      try {
+        SystemCalls striker = new SupervisedServer(server, supervisor).calls();
+        assertEquals(
+            "new",
+            striker
+                .strike(CallPoint.parse("before 'rename new after write'; " + action).orElseThrow())
+                .orElseThrow()
+                .file());
+        Files.createFile(root.resolve("end"));
+        assertEquals(state.isGone(), server.process().waitFor(200, TimeUnit.MILLISECONDS));
+        assertEquals(meanwhile, SupervisedScripts.tree(data).toString());
+        striker.release();
+        server.process().waitFor();
+        assertEquals(afterRelease, SupervisedScripts.tree(data).toString());
+      } finally {
+        server.kill();
+      }
+    }
+  }
+}
