@@ -57,6 +57,15 @@ public interface SystemCalls {
    */
   record Kinds(int seen, int hit, Set<Spared> spared) {
     public static final Kinds NONE = new Kinds(0, 0, Set.of());
+
+    /** All nodes of a cluster count together, so any of them has the numbers. */
+    public static Kinds of(List<Node> nodes) {
+      return nodes.stream()
+          .flatMap(node -> node.systemCalls().stream())
+          .map(SystemCalls::kinds)
+          .findFirst()
+          .orElse(NONE);
+    }
   }
 
   /**

@@ -228,17 +228,17 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * Reads all keys at each node; the first call begins that.
+   * Begins to read all keys at each node.
    *
    * @param patience how long a node may return old values or fail
-   * @return whether it has ended
    */
-  public boolean isReadBack(Set<String> answering, Duration patience) {
-    if (readBack.isEmpty()) {
-      clients.forEach(SideClient::close);
-      readBack = Optional.of(new BallastReadBack(setting, ledger, answering, patience, violations));
-    }
-    return readBack.get().isOver();
+  public void startReadBack(Set<String> answering, Duration patience) {
+    clients.forEach(SideClient::close);
+    readBack = Optional.of(new BallastReadBack(setting, ledger, answering, patience, violations));
+  }
+
+  public boolean isReadBack() {
+    return readBack.filter(BallastReadBack::isDone).isPresent();
   }
 
   public Stream<Long> keys() {

@@ -1,20 +1,19 @@
 package minos.run.ballast;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.run.SideClient;
+import minos.run.readback.ReadBackLoop;
 
 /** Reads every key of ballast at each node, after all faults are healed. Begins at once. */
 final class BallastReadBack implements AutoCloseable {
-  private static final long RETRY_NANOS = 100_000_000;
 
   /** A node that has refused the workload's final reads is probably a follower that always does. */
   private static final long SHORT_PATIENCE_NANOS = 300_000_000;
@@ -24,10 +23,8 @@ final class BallastReadBack implements AutoCloseable {
   private final List<BallastLedger.Mismatch> violations;
   private final long patienceNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
-  private final List<SideClient> clients = new ArrayList<>();
   private final Set<BallastLedger.Key> shown = new HashSet<>();
   private long lastProgressNanos;
-  private int busy;
 
   /**
    * @param answering the nodes that have answered final reads
@@ -48,35 +45,26 @@ final class BallastReadBack implements AutoCloseable {
       NodeReads node = new NodeReads(name, answering.contains(name));
       nodes.add(node);
       for (int reader = 0; reader < setting.plan().clients(); reader++) {
-        clients.add(setting.clients().open());
-        busy++;
-        node.next(clients.getLast());
+        node.loop.startReader(List.of(name), setting.clients());
       }
     }
   }
 
   private final class NodeReads {
     private final String name;
-    private final Deque<BallastLedger.Key> left = new ArrayDeque<>(ledger.keys());
+    private final ReadBackLoop<BallastLedger.Key> loop =
+        new ReadBackLoop<>(
+            ledger.keys(), BallastLedger.Key::beginRead, this::check, setting.time());
     private long progressNanos = nanos();
     private boolean answers;
-    private int done;
 
     NodeReads(String name, boolean answers) {
       this.name = name;
       this.answers = answers;
     }
 
-    void next(SideClient client) {
-      BallastLedger.Key key = left.poll();
-      if (key == null) {
-        busy--;
-      } else {
-        client.send(key.beginRead(), name, completion -> ended(client, key, completion));
-      }
-    }
-
-    private void ended(SideClient client, BallastLedger.Key key, Completion completion) {
+    private ReadBackLoop.Decision check(BallastLedger.Key key, Map<String, Completion> byNode) {
+      Completion completion = Objects.requireNonNull(byNode.get(name));
       boolean isOk = completion.type() == Op.Type.OK;
       answers |= isOk;
       Optional<BallastLedger.Mismatch> wrong =
@@ -87,18 +75,15 @@ final class BallastReadBack implements AutoCloseable {
       if (isOk && !mayBeLate) {
         wrong.ifPresent(violations::add);
         shown.add(key);
-        done++;
         progressNanos = nanos();
         lastProgressNanos = progressNanos;
-        next(client);
-      } else if (isWorthWaiting(isOk)) {
-        left.add(key);
-        setting.time().after(RETRY_NANOS, () -> next(client));
-      } else {
-        wrong.ifPresent(it -> violations.add(it.and("It did not catch up after the healing.")));
-        left.clear();
-        busy--;
+        return ReadBackLoop.Decision.ACCEPT;
       }
+      if (isWorthWaiting(isOk)) {
+        return ReadBackLoop.Decision.RETRY_AFTER_OTHER_KEYS;
+      }
+      wrong.ifPresent(it -> violations.add(it.and("It did not catch up after the healing.")));
+      return ReadBackLoop.Decision.GIVE_UP;
     }
 
     /** While some keys are unread, any node may become the only one that answers. */
@@ -110,8 +95,8 @@ final class BallastReadBack implements AutoCloseable {
     }
   }
 
-  boolean isOver() {
-    return busy == 0;
+  boolean isDone() {
+    return nodes.stream().allMatch(node -> node.loop.isDone());
   }
 
   int keysShown() {
@@ -120,7 +105,7 @@ final class BallastReadBack implements AutoCloseable {
 
   List<String> completeNodes() {
     return nodes.stream()
-        .filter(node -> node.done == ledger.keys().size())
+        .filter(node -> node.loop.hasAcceptedAll())
         .map(node -> node.name)
         .toList();
   }
@@ -131,6 +116,6 @@ final class BallastReadBack implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.forEach(SideClient::close);
+    nodes.forEach(node -> node.loop.close());
   }
 }

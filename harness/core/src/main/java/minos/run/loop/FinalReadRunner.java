@@ -115,23 +115,23 @@ final class FinalReadRunner {
     isCutShort = true;
   }
 
-  /**
-   * Whether all final reads have ended; the first call after the time limit records the missing
-   * ones.
-   */
-  boolean isOver() {
+  /** Starts the reads that are due; after the time limit, records the missing ones. */
+  void advance() {
     if (isLate() && !feeder.isEmpty()) {
       feeder.left().forEach(this::addMissing);
       feeder.stop();
     }
     while (stage != Stage.DONE && feeder.isEmpty() && processes.open() == 0) {
-      advance();
+      startNextReads();
     }
+  }
+
+  boolean isDone() {
     return stage == Stage.DONE;
   }
 
   /** Starts the next reads, when all earlier ones have ended. */
-  private void advance() {
+  private void startNextReads() {
     ChangedObjects changed = recorder.changed();
     // A script has the final reads of its run, or those that shrinking has left.
     if (!missing.isEmpty() || plan.operations().script().isPresent() || (isCutShort && isLate())) {

@@ -1,13 +1,16 @@
 package minos.run.loop;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 import minos.fault.FaultRecord;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.inject.Nemesis;
@@ -15,12 +18,17 @@ import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.Coverage;
+import minos.run.Depth;
 import minos.run.NodeSwitches;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
 import minos.run.RunStatus;
 import minos.run.RunnableTest;
+import minos.run.SideClient;
+import minos.run.ballast.BallastLoad;
+import minos.run.ballast.BallastProbe;
+import minos.run.loop.RunSteps.Step;
 import minos.run.trust.RunObservations;
 import minos.time.RealTime;
 import minos.time.Time;
@@ -49,15 +57,14 @@ public final class Runner {
   private final NemesisProcess faults;
   private final ClockOffsetRecorder clocks;
   private final LeaderRecorder leaders;
-  private final DeepChecks deep;
+  private final BallastStarter ballastStarter;
+  private final Optional<BallastLoad> ballast;
+  private final ReplicaComparison replicas;
   private final Ticks ticks = new Ticks();
-  private final List<RunResult.Span> phases = new ArrayList<>();
+  private final RunSteps steps;
   private Generator loadFinalReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
-  private Phase phase = Phase.LOAD;
-  private long phaseBegan;
-
   private long completedBeforeLastSecond;
   private long completedInLastSecond;
   private volatile boolean stopAsked;
@@ -108,7 +115,11 @@ public final class Runner {
             .orElseGet(() -> generatedLoad().at(rate).with(rereads));
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
-    this.deep = new DeepChecks(plan, cluster, time, recorder);
+    var side =
+        new SideClient.Source(cluster, time, plan.limits().op()).after(BallastProbe.OPERATIONS_MAX);
+    this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
+    this.ballast = ballastStarter.create(side);
+    this.replicas = new ReplicaComparison(plan, cluster, time, recorder.changed(), side);
     LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     Runnable onChange =
@@ -119,6 +130,7 @@ public final class Runner {
         };
     this.faults =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
+    this.steps = new RunSteps(listSteps(), recorder::nanos, this::reportStatus);
     if (plan.faults().schedule().isReactive()) {
       watchStore(() -> {
         router.ifPresent(it -> leaders.last().ifPresent(it::elected));
@@ -126,7 +138,7 @@ public final class Runner {
         router.ifPresent(ClientRouter::visitAll);
         rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
       });
-    } else if (plan.deep().ballast().valueBytes().isPresent()) {
+    } else if (ballast.isPresent()) {
       watchStore(() -> {});
     }
   }
@@ -173,7 +185,7 @@ public final class Runner {
    */
   public RunResult run() {
     try (processes;
-        deep) {
+        replicas) {
       return runToEnd();
     } catch (RunAbortedException e) {
       throw e;
@@ -200,12 +212,13 @@ public final class Runner {
   }
 
   private RunResult runToEnd() {
-    load.start();
-    deep.start(leaders);
-    faults.advance();
-    tick();
-    time.runUntil(() -> advance() == Phase.DONE);
-    return result();
+    try {
+      steps.start();
+      time.runUntil(() -> advance() == Phase.DONE);
+      return result();
+    } finally {
+      ballast.ifPresent(BallastLoad::close);
+    }
   }
 
   /** The operations that the load would have continued with; no client has used their values. */
@@ -215,7 +228,7 @@ public final class Runner {
 
   /** Whether a read of ballast has returned a wrong value so far. */
   public boolean hasWrongBallast() {
-    return deep.hasViolation();
+    return ballast.filter(BallastLoad::hasViolation).isPresent();
   }
 
   /** Nanoseconds since the run began. */
@@ -234,38 +247,49 @@ public final class Runner {
   /** Called after each task; enters the next phase as soon as possible. */
   private Phase advance() {
     recorder.throwIfFailed();
-    switch (phase) {
-      case LOAD -> {
-        if (stopAsked || isLoadOver()) {
-          unusedLoad = load.unused();
-          loadFinalReads = load.stop();
-          faults.stop();
-          enter(Phase.DRAIN);
-        }
-      }
-      case DRAIN -> {
-        if (deep.isDrained() && processes.open() == 0 && !faults.isBusy()) {
-          enter(Phase.HEAL);
-          cluster.clearUp();
-          faults.heal();
-        }
-      }
-      case HEAL -> {
-        if (!faults.isBusy() && (stopAsked || deep.hasSettled(this::workloadFinalReads))) {
-          enter(Phase.FINAL_READS);
-          beginFinalReads();
-        }
-      }
-      case FINAL_READS -> {
-        FinalReadRunner reads = finalReads.orElseThrow();
-        if (reads.isOver()
-            && (stopAsked || reads.hasMissing() || deep.isReadBack(reads.answeringNodes()))) {
-          enter(Phase.DONE);
-        }
-      }
-      case DONE -> {}
-    }
-    return phase;
+    finalReads.ifPresent(FinalReadRunner::advance);
+    steps.advance();
+    return steps.phase();
+  }
+
+  private List<Step> listSteps() {
+    BooleanSupplier isCutShort = () -> stopAsked || finalReads.orElseThrow().hasMissing();
+    BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBack).orElse(true);
+    Runnable settle = () -> replicas.startSettling(workloadFinalReads());
+    Runnable compare = () -> replicas.startComparing(ballast.stream().flatMap(BallastLoad::keys));
+    return List.of(
+        new Step(Phase.LOAD, this::startLoad, () -> stopAsked || isLoadOver()),
+        new Step(Phase.DRAIN, this::stopLoad, this::isDrained),
+        new Step(Phase.HEAL, this::heal, () -> !faults.isBusy()),
+        new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopAsked),
+        new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
+        new Step(Phase.FINAL_READS, this::readBallastBack, isReadBack).unless(isCutShort),
+        new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort));
+  }
+
+  private void startLoad() {
+    load.start();
+    ballast.ifPresent(it -> ballastStarter.start(it, leaders));
+    faults.advance();
+    tick();
+  }
+
+  private void stopLoad() {
+    unusedLoad = load.unused();
+    loadFinalReads = load.stop();
+    faults.stop();
+    ballast.ifPresent(BallastLoad::stop);
+  }
+
+  private boolean isDrained() {
+    return ballast.map(BallastLoad::isIdle).orElse(true)
+        && processes.open() == 0
+        && !faults.isBusy();
+  }
+
+  private void heal() {
+    cluster.clearUp();
+    faults.heal();
   }
 
   private boolean isLoadOver() {
@@ -291,20 +315,17 @@ public final class Runner {
         new FinalReadRunner(
             workloadFinalReads(), plan, processes, time, recorder, cluster.takeover());
     finalReads = Optional.of(reads);
-    reads.start(deep::markIfSettled);
+    reads.start(replicas::markIfSettled);
   }
 
-  private void enter(Phase next) {
-    long now = recorder.nanos();
-    phases.add(new RunResult.Span(phase, phaseBegan, now));
-    phase = next;
-    phaseBegan = now;
-    reportStatus();
+  private void readBallastBack() {
+    Duration patience = plan.limits().recovery(cluster.takeover());
+    ballast.ifPresent(it -> it.startReadBack(finalReads.orElseThrow().answeringNodes(), patience));
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
   private void tick() {
-    if (phase == Phase.DONE) {
+    if (steps.phase() == Phase.DONE) {
       return;
     }
     if (stopAsked) {
@@ -325,7 +346,7 @@ public final class Runner {
   private void reportStatus() {
     listener.accept(
         new RunStatus(
-            phase,
+            steps.phase(),
             recorder.nanos(),
             recorder.counts(),
             completedInLastSecond,
@@ -338,7 +359,7 @@ public final class Runner {
     List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
     Coverage.ReadBack readBack = recorder.changed().count(asked);
     Coverage coverage =
-        Coverage.of(nodes, recorder.successes(), leaders.changes(), readBack, deep.depth());
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), readBack, depth());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()
@@ -354,7 +375,7 @@ public final class Runner {
             ticks.overload(cluster),
             cluster.takeover().toNanos(),
             leaders.areExpected()),
-        List.copyOf(phases),
+        steps.spans(),
         new RunResult.Recovery(
             reads.result(cluster.nodes()),
             Map.of(),
@@ -363,5 +384,15 @@ public final class Runner {
             cluster.isExtinct(),
             leaders.lastChange()),
         stopAsked);
+  }
+
+  private Depth depth() {
+    return new Depth(
+        ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
+        recorder.observer().events().maintenance(),
+        SystemCalls.Kinds.of(cluster.nodes()),
+        replicas.agreeing(),
+        Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
+            .toList());
   }
 }

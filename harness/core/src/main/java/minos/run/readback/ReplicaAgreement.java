@@ -1,15 +1,12 @@
 package minos.run.readback;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.Verdict;
 import minos.cluster.Client.Completion;
@@ -18,21 +15,20 @@ import minos.history.Op;
 import minos.run.Depth;
 import minos.run.SideClient;
 import minos.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all nodes the same questions after the healing, each until their answers are equal. Used on
  * the run's event loop.
  */
 public final class ReplicaAgreement implements AutoCloseable {
-  private static final long RETRY_NANOS = 100_000_000;
 
   /**
    * Nodes whose answers keep changing get this many times the patience; they may be catching up.
    */
   private static final int PATIENCES_MAX = 3;
 
-  private final Deque<Invocation> questions;
-  private final Map<String, SideClient> clients = new LinkedHashMap<>();
+  private final ReadBackLoop<Invocation> loop;
   private final Time time;
   private final long patienceNanos;
   private final long endNanos;
@@ -41,7 +37,7 @@ public final class ReplicaAgreement implements AutoCloseable {
   private Map<String, Completion> answers = Map.of();
   private long changedNanos;
   private boolean hasSeenValue;
-  private boolean isOver;
+  private @Nullable Object lastKey;
 
   /** Begins at once. */
   public ReplicaAgreement(
@@ -50,13 +46,13 @@ public final class ReplicaAgreement implements AutoCloseable {
       SideClient.Source source,
       Time time,
       Duration patience) {
-    this.questions = new ArrayDeque<>(questions);
+
     this.time = time;
     this.patienceNanos = patience.toNanos();
     this.changedNanos = time.nanos();
     this.endNanos = changedNanos + PATIENCES_MAX * patienceNanos;
-    nodes.forEach(node -> clients.put(node, source.open()));
-    ask();
+    this.loop = new ReadBackLoop<>(questions, question -> question, this::compare, time);
+    loop.startReader(nodes, source);
   }
 
   /**
@@ -70,30 +66,13 @@ public final class ReplicaAgreement implements AutoCloseable {
     return this;
   }
 
-  private void ask() {
-    isOver = questions.isEmpty() || clients.isEmpty();
-    if (isOver) {
-      return;
-    }
-    Map<String, Completion> round = new TreeMap<>();
-    clients.forEach((node, client) ->
-        client.send(
-            questions.getFirst(),
-            node,
-            completion -> {
-              round.put(node, completion);
-              hasSeenValue |= completion.value() != null;
-              if (round.size() == clients.size()) {
-                compare(round);
-              }
-            }));
-  }
-
-  private void compare(Map<String, Completion> round) {
+  private ReadBackLoop.Decision compare(Invocation question, Map<String, Completion> round) {
+    lastKey = question.key();
+    hasSeenValue |= round.values().stream().anyMatch(answer -> answer.value() != null);
     boolean counts = time.nanos() >= countsFromNanos;
     if (counts && dropsSilent && !states(round).isEmpty()) {
-      silent(round).forEach(node -> Objects.requireNonNull(clients.remove(node)).close());
-      round.keySet().retainAll(clients.keySet());
+      silent(round).forEach(loop::drop);
+      round.keySet().retainAll(loop.nodes());
     }
     boolean agree = counts && silent(round).isEmpty() && states(round).size() == 1;
     if (agree || !states(round).equals(states(answers))) {
@@ -101,13 +80,11 @@ public final class ReplicaAgreement implements AutoCloseable {
     }
     answers = round;
     if (agree) {
-      questions.removeFirst();
-      ask();
-    } else if (hasStalled() || time.nanos() >= endNanos) {
-      isOver = true;
-    } else {
-      time.after(RETRY_NANOS, this::ask);
+      return ReadBackLoop.Decision.ACCEPT;
     }
+    return hasStalled() || time.nanos() >= endNanos
+        ? ReadBackLoop.Decision.GIVE_UP
+        : ReadBackLoop.Decision.RETRY;
   }
 
   private boolean hasStalled() {
@@ -131,33 +108,32 @@ public final class ReplicaAgreement implements AutoCloseable {
         .toList();
   }
 
-  public boolean isOver() {
-    return isOver;
+  public boolean isDone() {
+    return loop.isDone();
   }
 
   public Set<String> nodes() {
-    return Set.copyOf(clients.keySet());
+    return Set.copyOf(loop.nodes());
   }
 
   /** The nodes, if they have agreed on everything; else none. */
   public List<String> agreeing() {
-    return questions.isEmpty() ? List.copyOf(clients.keySet()) : List.of();
+    return loop.hasAcceptedAll() ? loop.nodes() : List.of();
   }
 
   /** Empty if the nodes have agreed, or if the run did not wait for that. */
   public Optional<Verdict> verdict() {
-    if (questions.isEmpty() && !answers.isEmpty() && !hasSeenValue) {
+    if (loop.hasAcceptedAll() && !answers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
-    if (!isOver || questions.isEmpty() || answers.isEmpty()) {
+    if (!isDone() || loop.hasAcceptedAll() || answers.isEmpty()) {
       return Optional.empty();
     }
-    Object key = questions.getFirst().key();
-    String state = key == null ? "state" : "state of key " + key;
+    String state = lastKey == null ? "state" : "state of key " + lastKey;
     long seconds = patienceNanos / 1_000_000_000;
     if (states(answers).size() < 2) {
       String node = silent(answers).getFirst();
@@ -189,6 +165,6 @@ public final class ReplicaAgreement implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.values().forEach(SideClient::close);
+    loop.close();
   }
 }
