@@ -1,6 +1,7 @@
 package minos.cluster;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -82,4 +83,7 @@ public interface SystemCalls {
   void release();
 
   Kinds kinds();
+
+  /** Counts hits in a map that other runs use, too; see {@link CallHits}. */
+  default void countHitsIn(Map<String, Integer> shared) {}
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.Verdict;
+import minos.cluster.CallHits;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -45,12 +46,19 @@ public final class RunExecution {
   private final LoadPhase load;
   private final CheckPhase check;
   private final SecretMasker secrets;
+  private final CallHits hits;
   private volatile Optional<Cluster> running = Optional.empty();
   private volatile Optional<Time> loop = Optional.empty();
 
   private volatile boolean cutOff;
 
   public RunExecution(RunRequest request, RunListener listener) {
+    this(request, listener, new CallHits());
+  }
+
+  /** Creates one of several runs that share their hits. */
+  public RunExecution(RunRequest request, RunListener listener, CallHits hits) {
+    this.hits = hits;
     this.request = request;
     this.listener = listener;
     this.load = new LoadPhase(request, listener);
@@ -157,6 +165,7 @@ public final class RunExecution {
     try (ActiveFaultJournal journal = journal(folder);
         ProbedCluster probed = probed(folder, time)) {
       Cluster cluster = probed.cluster();
+      hits.shareWith(cluster.nodes(), request.test().deployment());
       RunInfo full =
           info.withCluster(secrets.mask(cluster.description()))
               .ofStore(request.system().storeName());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import minos.cluster.CallHits;
 import minos.cluster.ClusterFailed;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
@@ -13,6 +14,7 @@ import minos.run.ParallelRuns;
 /** A series of runs with their files, which the user can stop. */
 public final class RunSeries {
   private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
+  private final CallHits hits = new CallHits();
   private volatile boolean stopped;
 
   /**
@@ -40,7 +42,7 @@ public final class RunSeries {
   /** Executes one run, from its start to its verdict. */
   public FinishedRun execute(RunRequest request, RunListener listener)
       throws FileAccessException, ClusterFailed {
-    RunExecution run = new RunExecution(request, listener);
+    RunExecution run = new RunExecution(request, listener, hits);
     active.add(run);
     try {
       if (stopped) {

@@ -12,6 +12,7 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.SecondOpinionOptions;
+import minos.cluster.CallHits;
 import minos.cluster.World;
 import minos.results.FileAccessException;
 import minos.run.RunOptions;
@@ -29,6 +30,7 @@ final class CaseRunFactory {
   private final Path results;
   private final SuiteFolder folder;
   private final boolean chosen;
+  private final CallHits hits = new CallHits();
   private final Deque<String> free;
   private final Map<Integer, String> inUse = new HashMap<>();
   private final CasePrerequisiteCheck obstacles;
@@ -74,7 +76,7 @@ final class CaseRunFactory {
   CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
     if (one.isSimulated() || !chosen) {
       return new LocalCaseRun(
-          options.parse(one), Long.parseLong(one.option(SuiteCase.SEED)), results, knossos);
+          options.parse(one), Long.parseLong(one.option(SuiteCase.SEED)), results, knossos, hits);
     }
     String engine = free.removeFirst();
     inUse.put(index, engine);

@@ -6,6 +6,7 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.options.ResolvedRun;
+import minos.cluster.CallHits;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
 import minos.execution.RunExecution;
@@ -28,7 +29,8 @@ final class LocalCaseRun implements CaseRun {
   private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
 
-  LocalCaseRun(ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos)
+  LocalCaseRun(
+      ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos, CallHits hits)
       throws BadArguments {
     this.results = results;
     World world = resolved.options().get(RunOptions.IN);
@@ -46,7 +48,8 @@ final class LocalCaseRun implements CaseRun {
                 .request(world, seed, results)
                 .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
                 .confirmedBy(knossos),
-            started);
+            started,
+            hits);
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
-    CallKinds kinds = new CallKinds(spec.image());
+    CallKinds kinds = new CallKinds();
     nodes.forEach(node -> node.watchCalls(kinds));
   }
 

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
@@ -28,22 +27,16 @@ public final class CallKinds {
   /** How many calls are chosen in a second, if all kinds keep coming. */
   private static final double CHOICES_PER_SECOND = 4;
 
-  /** The runs of a suite share their hits, so that together they get to all kinds. */
-  private static final Map<String, Map<String, Integer>> HITS_BY_STORE = new ConcurrentHashMap<>();
-
   private final RealTime clock = new RealTime();
-  private final Map<String, Integer> earlierHits;
+  private Map<String, Integer> earlierHits = new HashMap<>();
   private final Map<String, Long> counts = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<SystemCalls.Spared> spared = new HashSet<>();
   private final Set<String> hit = new HashSet<>();
 
-  /**
-   * @param store the same for all runs of a store
-   */
-  public CallKinds(String store) {
-    this.earlierHits = HITS_BY_STORE.computeIfAbsent(store, any -> new ConcurrentHashMap<>());
+  synchronized void countHitsIn(Map<String, Integer> shared) {
+    earlierHits = shared;
   }
 
   /**

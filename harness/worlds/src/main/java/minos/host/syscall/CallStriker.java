@@ -2,6 +2,7 @@ package minos.host.syscall;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -107,5 +108,10 @@ public final class CallStriker implements SystemCalls {
   @Override
   public Kinds kinds() {
     return supervisor.kinds();
+  }
+
+  @Override
+  public void countHitsIn(Map<String, Integer> shared) {
+    supervisor.kinds.countHitsIn(shared);
   }
 }

@@ -54,7 +54,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
   }
 
   private static SupervisorProbe probe(Path folder) throws IOException {
-    CallKinds kinds = new CallKinds("");
+    CallKinds kinds = new CallKinds();
     Path data = Files.createDirectory(folder.resolve("data"));
     try (ServerSocket relay =
             new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));

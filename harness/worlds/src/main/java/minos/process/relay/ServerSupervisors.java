@@ -84,7 +84,7 @@ public final class ServerSupervisors implements AutoCloseable {
             && (usesLinks ? watchesFiles : needsRelay)
             && SupervisorProbe.here().connectObstacle().isEmpty();
     addLacks(supervision, usesLinks);
-    CallKinds kinds = new CallKinds(setup.deployment().system() + setup.deployment().program());
+    CallKinds kinds = new CallKinds();
     for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();

@@ -49,7 +49,7 @@ final class SupervisedScripts {
             allowsAsynchronousIo,
             Optional.empty(),
             any -> false,
-            new CallKinds(data.toString())));
+            new CallKinds()));
   }
 
   /** A program in Perl that may use the functions of {@code file-calls.pl}. */

@@ -234,7 +234,7 @@ class SupervisorTest {
 
   @Test
   void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
-    CallKinds kinds = new CallKinds(root.toString());
+    CallKinds kinds = new CallKinds();
     Map<String, String> latest = new HashMap<>();
     CallPoint fault = new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, false);
     String frequent = "";
@@ -252,5 +252,23 @@ class SupervisorTest {
         List.of(frequent, rare));
     assertTrue(kinds.chance(rare, fault, 0) > 100 * before);
     assertTrue(kinds.chance(frequent, fault, 0) < before / 10);
+  }
+
+  @Test
+  void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
+    CallPoint fault = new CallPoint("write wal", false, 0, CallPoint.Then.KILL, false);
+    CallKinds earlier = new CallKinds();
+    CallKinds later = new CallKinds();
+    Map<String, Integer> shared = new HashMap<>();
+    earlier.countHitsIn(shared);
+    for (int call = 0; call < 1_000; call++) {
+      earlier.hit(fault);
+      later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>());
+    }
+    double alone = later.chance("write wal", fault, 0);
+
+    later.countHitsIn(shared);
+
+    assertTrue(later.chance("write wal", fault, 0) < alone / 10);
   }
 }

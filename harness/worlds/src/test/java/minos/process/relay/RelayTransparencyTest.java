@@ -140,7 +140,7 @@ class RelayTransparencyTest {
             false,
             Optional.of(target -> OptionalInt.of(relay.redirect("n1", server, target))),
             file -> false,
-            new CallKinds(""));
+            new CallKinds());
     try (ProcessSupervisor supervisor =
         new ProcessSupervisor(data, folder.resolve("calls"), watch)) {
       assertEquals(output(calling(port)), output(supervisor.around(calling(port))));
