@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
 import minos.json.JsonTrees;
+import minos.local.Folders;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -120,6 +121,12 @@ class AttachedBankTest {
 
       assertEquals(ExitCode.VALID, result.exitCode(), result.text());
       assertTrue(RANGE.matcher(result.text()).find(), result.text());
+    }
+    for (Path stored : Folders.files(folder)) {
+      if (stored.endsWith("history.jsonl")) {
+        assertFalse(
+            Files.readString(stored).contains("\\\"0\\\":100"), "a customer in a raw answer");
+      }
     }
     accounts.keySet().removeIf(key -> key.length() == 16);
     assertEquals(CUSTOMERS, accounts);

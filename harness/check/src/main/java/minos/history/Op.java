@@ -41,6 +41,9 @@ public record Op(
   /** Field in which the nemesis records the nodes that claim to lead, each time they change. */
   public static final String LEADERS = "leaders";
 
+  /** Field of a completion that lists the requests, redirects and raw answers of its operation. */
+  public static final String EXCHANGE = "exchange";
+
   /** Whether an op begins an operation, or how the operation ended (Jepsen's names). */
   public enum Type {
     INVOKE,

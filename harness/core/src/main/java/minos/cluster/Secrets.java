@@ -58,6 +58,7 @@ public final class Secrets {
   private static Stream<String> forms(String value) {
     return Stream.of(
         value,
+        value.lines().map(String::strip).collect(Collectors.joining(" ")), // quoted in one line
         value.replace("\\", "\\\\").replace("\"", "\\\""),
         value.replace("'", "''"),
         value.replace("'", "'\\''"),

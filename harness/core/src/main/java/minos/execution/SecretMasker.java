@@ -26,7 +26,7 @@ record SecretMasker(Secrets secrets) {
   /** How much of a chunk is read again with the next one, for a secret that is in both. */
   private static final int OVERLAP = 1 << 14;
 
-  private static final Set<String> TEXTS_OF_THE_STORE = Set.of("error", "evidence");
+  private static final Set<String> TEXTS_OF_THE_STORE = Set.of("error", "evidence", Op.EXCHANGE);
 
   String mask(String text) {
     return secrets.mask(text);

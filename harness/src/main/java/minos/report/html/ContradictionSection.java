@@ -41,7 +41,21 @@ final class ContradictionSection {
     Reasons.in(found.details().explanation().get())
         .forEach(sentence -> markup.leaf("li", timeline.timed(sentence)));
     markup.close();
+    exchanges(markup, found);
     file.ifPresent(name -> markup.open("p").leaf("a", name, "href", "./" + name).close());
+  }
+
+  private static void exchanges(MarkupWriter markup, Contradiction found) {
+    List<OperationSpan> recorded =
+        found.excerpt(ROWS_MAX).stream().filter(span -> !span.exchange().isEmpty()).toList();
+    if (!recorded.isEmpty()) {
+      markup.leaf("h3", "Requests and answers");
+    }
+    for (OperationSpan span : recorded) {
+      Html.note(
+          markup, span.heading() + (span.index() == found.refused() ? " ← fits no order" : ""));
+      markup.leaf("pre", String.join("\n", span.exchange()), "class", "log", "tabindex", 0);
+    }
   }
 
   private static void faults(MarkupWriter markup, Timeline timeline, Contradiction found) {

@@ -10,6 +10,7 @@ import minos.check.proof.Reasons;
 import minos.history.Op;
 import minos.report.Paint;
 import minos.report.WordWrap;
+import minos.report.picture.ChartFrame;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.text.TextTable;
@@ -21,6 +22,7 @@ final class ContradictionText {
   private static final String INDENT = "  ";
   private static final String STEP = "  - ";
   private static final int ROWS_MAX = 24;
+  private static final int BRIEF_LENGTH = 160;
 
   private ContradictionText() {}
 
@@ -40,6 +42,34 @@ final class ContradictionText {
               "not shown: %,d operations before these, %,d after; %s"
                   .formatted(before, after, rest),
               columns));
+    }
+    for (OperationSpan span : shown) {
+      if (span.index() == found.refused() && !span.exchange().isEmpty()) {
+        lines.add("request and answer of the operation that fits no order");
+        for (String entry : span.exchange()) {
+          String line = ChartFrame.shortened(entry.replaceAll("\\s+", " "), BRIEF_LENGTH);
+          lines.addAll(WordWrap.hanging(INDENT, Paint.harmless(line), columns));
+        }
+      }
+    }
+    return lines;
+  }
+
+  /**
+   * The requests and answers of all operations, after an empty line; empty if none was recorded.
+   */
+  static List<String> exchanges(Contradiction found) {
+    List<String> lines = new ArrayList<>();
+    for (OperationSpan span : found.core()) {
+      if (!span.exchange().isEmpty()) {
+        lines.add(INDENT + Paint.harmless(span.heading()));
+        span.exchange().stream()
+            .flatMap(String::lines)
+            .forEach(line -> lines.add(INDENT + INDENT + Paint.harmless(line)));
+      }
+    }
+    if (!lines.isEmpty()) {
+      lines.addAll(0, List.of("", "requests and answers"));
     }
     return lines;
   }

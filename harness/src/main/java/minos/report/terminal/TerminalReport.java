@@ -122,6 +122,7 @@ public final class TerminalReport {
     lines.addAll(faults(run, found, UNBROKEN));
     lines.add("");
     lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));
+    lines.addAll(ContradictionText.exchanges(found));
     lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }

@@ -25,10 +25,10 @@ import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.request.ClientProgramProtocol;
+import minos.store.request.ExchangeLog;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
-import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
 import minos.time.RealTime;
 
@@ -66,6 +66,7 @@ interface StoreTrialClient extends AutoCloseable {
 
   /** Sends the request like {@link DescribedStoreClient}. */
   final class ByRequest implements StoreTrialClient {
+    private static final int SHOWN_LENGTH = 4_000;
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final StoreDescription store;
@@ -82,26 +83,14 @@ interface StoreTrialClient extends AutoCloseable {
     public Exchange ask(Op op) {
       RequestDescription call = store.clients().call(op);
       Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
+      ExchangeLog log = new ExchangeLog(SHOWN_LENGTH);
       RequestResult result =
-          sender.askWhole(call, values, store.clients().connection().timeout().orElse(PATIENCE));
+          sender.askWhole(
+              call, values, store.clients().connection().timeout().orElse(PATIENCE), log);
       return new Exchange(
-          text(call.request(), values),
-          result instanceof RequestResult.Answer answer ? answer.toString() : "",
+          log.entries().getFirst(),
+          log.entries().stream().skip(1).collect(Collectors.joining("\n")),
           call.completion(op, result, server.node()));
-    }
-
-    private static String text(RequestTemplate request, Map<String, String> values) {
-      return switch (request) {
-        case RequestTemplate.Http http ->
-            http.method()
-                + " "
-                + http.url().fill(values)
-                + http.body().map(body -> " " + body.fill(values)).orElse("");
-        case RequestTemplate.Command command ->
-            command.words().stream()
-                .map(word -> word.fill(values))
-                .collect(Collectors.joining(" "));
-      };
     }
 
     @Override

@@ -2,6 +2,7 @@ package minos.app.init;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -10,6 +11,7 @@ import minos.cli.options.HostsOption;
 import minos.cli.options.RunOptionsMixin;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
+import minos.report.Paint;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.store.StoreTrial;
@@ -105,7 +107,12 @@ public final class TryCommand implements Callable<Integer> {
       console.say("");
       console.say(step.operation());
       console.say("  sent        " + step.request());
-      console.say("  received    " + (step.answer().isEmpty() ? "nothing" : step.answer()));
+      String answer =
+          step.answer()
+              .lines()
+              .map(Paint::harmless)
+              .collect(Collectors.joining("\n" + " ".repeat(14)));
+      console.say("  received    " + (answer.isEmpty() ? "nothing" : answer));
       console.say("  understood  " + step.understood());
       if (!step.objection().isEmpty()) {
         console.say("  WRONG       " + step.objection());

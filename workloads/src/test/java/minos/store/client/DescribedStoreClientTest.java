@@ -104,7 +104,7 @@ class DescribedStoreClientTest {
   void continues_at_the_node_that_an_operation_names() throws Exception {
     responses.add(200);
 
-    assertEquals(Map.of("node", "n2"), write(WITHOUT_ID, Map.of(Client.CONTINUE_AT, "n2")).extra());
+    assertEquals("n2", write(WITHOUT_ID, Map.of(Client.CONTINUE_AT, "n2")).extra().get("node"));
   }
 
   private Completion write(String request, Map<String, Object> extra) throws Exception {

@@ -100,6 +100,18 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
     return node == null ? "" : shortened(node);
   }
 
+  /** Its requests, redirects and raw answers; empty if its client does not record them. */
+  public List<String> exchange() {
+    return ended != null && ended.extra().get(Op.EXCHANGE) instanceof List<?> entries
+        ? entries.stream().map(String::valueOf).toList()
+        : List.of();
+  }
+
+  /** Names its row in a table: {@code 14.200 s, process 6: read}. */
+  public String heading() {
+    return seconds(from()) + ", process " + process() + ": " + call();
+  }
+
   /** Formats a time as reports do: {@code 14.213 s}. */
   public static String seconds(long nanos) {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);

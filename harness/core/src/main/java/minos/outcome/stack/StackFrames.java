@@ -88,9 +88,11 @@ final class StackFrames {
    * Splits a text at its empty lines, which stand between the stacks of threads in all these
    * languages.
    */
-  static List<String> stacks(String text) { if (text.startsWith("Traceback")) {
-return List.of(text); // Python prints it in pieces, and a line of another thread may leave an empty one
-}
+  static List<String> stacks(String text) {
+    if (text.startsWith("Traceback")) {
+      return List.of(
+          text); // Python prints it in pieces, and a line of another thread may leave an empty one
+    }
     return Pattern.compile("\\n[ \\t]*\\n")
         .splitAsStream(text)
         .filter(part -> FORMATS.stream().anyMatch(format -> format.frame().matcher(part).find()))

@@ -82,9 +82,14 @@ class SignatureTest {
             .toString());
   }
 
-  @Test void is_the_same_if_another_thread_logs_amid_a_traceback() { assertEquals(ofCrash(sample("python")), ofCrash(sample("python").replace("    replay()", "    replay()INFO 40 writes\n"))); }
+  @Test
+  void is_the_same_if_another_thread_logs_amid_a_traceback() {
+    assertEquals(
+        ofCrash(sample("python")),
+        ofCrash(sample("python").replace("    replay()", "    replay()INFO 40 writes\n")));
+  }
 
-@Test
+  @Test
   void of_a_signal_comes_from_the_core_dump_and_not_from_the_last_line() {
     String core =
         "#0  __strlen_avx2 () at ../sysdeps/strlen.S:76\n#1  0x4011d6 in apply (e=...) at s.c:3";

@@ -10,6 +10,7 @@ import minos.history.Op;
 import minos.host.cluster.ServerLocation;
 import minos.store.description.StoreDescription;
 import minos.store.request.ClientProgramProtocol;
+import minos.store.request.ExchangeLog;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestSender;
@@ -33,6 +34,9 @@ public final class DescribedStoreClient implements Client {
 
   /** With more attempts, an operation could take longer than the run waits for it. */
   private static final int ATTEMPTS_MAX = 2;
+
+  /** How much of a request or an answer the history keeps. */
+  private static final int RECORDED_LENGTH = 500;
 
   private final StoreDescription store;
   private final List<ServerLocation> sites;
@@ -61,10 +65,11 @@ public final class DescribedStoreClient implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     current = Client.position(invocation, names, current);
-    ask(invocation, 1, done);
+    ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
+    ask(invocation, 1, log, completion -> done.accept(log.addTo(completion)));
   }
 
-  private void ask(Op op, int attempt, Consumer<Completion> done) {
+  private void ask(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
     ServerLocation site = sites.get(current);
     RequestDescription call = store.clients().call(op);
     Map<String, String> places = values(site, call.request(), op);
@@ -72,8 +77,9 @@ public final class DescribedStoreClient implements Client {
         store.clients().connection().timeout().orElse(call.changes() ? PATIENCE : READ_PATIENCE);
     // Interprets the answer beside the loop, since a large one takes long.
     time.offload(
-        () -> call.completion(op, asker.askWhole(call, places, patience), site.node()),
-        ended -> end(op, call.request(), attempt, ended.orThrow(RuntimeException.class), done));
+        () -> call.completion(op, asker.askWhole(call, places, patience, log), site.node()),
+        ended ->
+            end(op, call.request(), attempt, log, ended.orThrow(RuntimeException.class), done));
   }
 
   /**
@@ -85,6 +91,7 @@ public final class DescribedStoreClient implements Client {
       Op op,
       RequestTemplate request,
       int attempt,
+      ExchangeLog log,
       Completion completion,
       Consumer<Completion> done) {
     boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
@@ -93,7 +100,7 @@ public final class DescribedStoreClient implements Client {
     } else if (attempt < ATTEMPTS_MAX
         && !completion.extra().containsKey(UnreadableAnswerException.FIELD)) {
       current = (current + 1) % sites.size();
-      ask(op, attempt + 1, done);
+      ask(op, attempt + 1, log, done);
     } else {
       done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));
     }

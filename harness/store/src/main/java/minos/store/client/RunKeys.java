@@ -3,6 +3,7 @@ package minos.store.client;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -148,10 +149,13 @@ public final class RunKeys {
     if (offset == 0) {
       return completion;
     }
-    Object value =
-        KeysInValues.replace(
-            op, withoutOthers(op, completion.value()), key -> plain(key).orElse(key));
-    return new Client.Completion(completion.type(), value, completion.extra());
+    Object own = withoutOthers(op, completion.value());
+    Map<String, Object> extra = new HashMap<>(completion.extra());
+    if (!Objects.equals(own, completion.value())) {
+      extra.remove(Op.EXCHANGE); // the raw answer has the data of others
+    }
+    Object value = KeysInValues.replace(op, own, key -> plain(key).orElse(key));
+    return new Client.Completion(completion.type(), value, extra);
   }
 
   /** A read may return objects of others, too, which must neither count nor be recorded. */

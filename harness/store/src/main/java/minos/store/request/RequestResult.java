@@ -3,10 +3,11 @@ package minos.store.request;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The result of a single attempt to send a request. */
 public sealed interface RequestResult {
-  int QUOTED_MAX = 100;
+  int QUOTED_MAX = 300;
 
   default String inWords() {
     return switch (this) {
@@ -40,8 +41,13 @@ public sealed interface RequestResult {
       String words =
           whole.startsWith("Traceback (most recent call last)")
               ? whole.substring(whole.lastIndexOf('\n') + 1)
-              : whole.lines().findFirst().orElse("");
-      String quoted = words.length() > QUOTED_MAX ? words.substring(0, QUOTED_MAX) : words;
+              : whole;
+      // Errors stand in sentences and tables, so they have one line.
+      String quoted =
+          ExchangeLog.shortened(words, QUOTED_MAX)
+              .lines()
+              .map(String::strip)
+              .collect(Collectors.joining(" "));
       return "answered " + status + (quoted.isEmpty() ? "" : ": " + quoted);
     }
   }

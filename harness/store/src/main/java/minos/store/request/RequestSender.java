@@ -52,7 +52,7 @@ public final class RequestSender implements AutoCloseable {
    * @param patience time limit; commands get at least {@link #COMMAND_LIMIT}
    */
   public RequestResult ask(RequestTemplate request, Map<String, String> places, Duration patience) {
-    return ask(request, places, patience, status -> false);
+    return ask(request, places, patience, status -> false, new ExchangeLog(0));
   }
 
   /**
@@ -62,13 +62,15 @@ public final class RequestSender implements AutoCloseable {
       RequestTemplate request,
       Map<String, String> places,
       Duration patience,
-      IntPredicate follows) {
+      IntPredicate follows,
+      ExchangeLog log) {
     return switch (request) {
-      case RequestTemplate.Http call -> send(call, places, patience, follows);
-      case RequestTemplate.Command command ->
-          run(
-              command.words().stream().map(word -> word.fill(places)).toList(),
-              patience.compareTo(COMMAND_LIMIT) > 0 ? patience : COMMAND_LIMIT);
+      case RequestTemplate.Http call -> send(call, places, patience, follows, log);
+      case RequestTemplate.Command command -> {
+        List<String> words = command.words().stream().map(word -> word.fill(places)).toList();
+        log.ran(words);
+        yield run(words, patience.compareTo(COMMAND_LIMIT) > 0 ? patience : COMMAND_LIMIT);
+      }
     };
   }
 
@@ -80,11 +82,13 @@ public final class RequestSender implements AutoCloseable {
    * violation.
    */
   public RequestResult askWhole(
-      RequestDescription call, Map<String, String> places, Duration patience) {
-    RequestResult result = ask(call.request(), places, patience, status -> !call.names(status));
+      RequestDescription call, Map<String, String> places, Duration patience, ExchangeLog log) {
+    RequestResult result =
+        ask(call.request(), places, patience, status -> !call.names(status), log);
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
+    log.answered(answer);
     // Programs such as curl take a response that ends within its header for an empty one.
     boolean isSilentRead =
         call.request() instanceof RequestTemplate.Command
@@ -119,11 +123,15 @@ public final class RequestSender implements AutoCloseable {
       RequestTemplate.Http call,
       Map<String, String> places,
       Duration patience,
-      IntPredicate follows) {
+      IntPredicate follows,
+      ExchangeLog log) {
     try {
-      URI uri = URI.create(call.url().fill(places));
+      String url = call.url().fill(places);
+      Optional<String> body = call.body().map(it -> it.fill(places));
+      log.sent(call.method(), url, body);
+      URI uri = URI.create(url);
       for (int hops = 0; ; hops++) {
-        HttpClientPool.Response response = http.send(request(call, uri, places), patience);
+        HttpClientPool.Response response = http.send(request(call, uri, body, places), patience);
         Optional<URI> onward = onward(response, uri, follows);
         if (onward.isEmpty() || hops == HOPS_MAX) {
           return new RequestResult.Answer(
@@ -133,6 +141,7 @@ public final class RequestSender implements AutoCloseable {
               response.isFramed() ? Optional.empty() : Optional.of(uri));
         }
         uri = onward.get();
+        log.redirected(response.status(), uri);
       }
     } catch (ConnectException e) {
       return new RequestResult.NotSent(words(e));
@@ -156,8 +165,7 @@ public final class RequestSender implements AutoCloseable {
   }
 
   private static HttpClientPool.Request request(
-      RequestTemplate.Http call, URI uri, Map<String, String> places) {
-    Optional<String> body = call.body().map(it -> it.fill(places));
+      RequestTemplate.Http call, URI uri, Optional<String> body, Map<String, String> places) {
     String id = places.getOrDefault(Placeholders.REQUEST_ID, "");
     Map<String, String> headers = call.headersWith(body.orElse(""));
     headers.replaceAll((name, value) -> value.replace("{" + Placeholders.REQUEST_ID + "}", id));

@@ -18,7 +18,17 @@ class RequestResultTest {
     assertEquals(
         "answered 1: OSError: no leader", new RequestResult.Answer(1, "", traceback).inWords());
     assertEquals(
-        "answered 2: no such member",
+        "answered 2: no such member usage: ctl",
         new RequestResult.Answer(2, "", "no such member\nusage: ctl").inWords());
+  }
+
+  @Test
+  void has_all_lines_up_to_a_limit() {
+    assertEquals(
+        "answered 0: { \"notLeader\": true }",
+        new RequestResult.Answer(0, "{\n  \"notLeader\": true\n}\n", "").inWords());
+    assertEquals(
+        "answered 0: " + "x".repeat(300) + "... (9000 characters)",
+        new RequestResult.Answer(0, "x".repeat(9_000), "").inWords());
   }
 }

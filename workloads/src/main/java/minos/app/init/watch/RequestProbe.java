@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
 import minos.json.JsonTrees;
+import minos.store.request.ExchangeLog;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestResult.Answer;
@@ -264,7 +265,10 @@ final class RequestProbe {
             request.template(), true, false, List.of(), List.of(), List.of(), Optional.empty());
     RequestResult result =
         sender.askWhole(
-            call, Map.of("client", "" + port, "key", "" + ofKey, "value", VALUE), PATIENCE);
+            call,
+            Map.of("client", "" + port, "key", "" + ofKey, "value", VALUE),
+            PATIENCE,
+            new ExchangeLog(0));
     return result instanceof Answer answer ? answer : new Answer(0, "", result.inWords());
   }
 }
