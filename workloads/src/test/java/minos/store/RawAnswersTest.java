@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import minos.cli.EmbeddedCommandLine;
 import minos.local.Folders;
 import org.junit.jupiter.api.AfterEach;
@@ -32,10 +34,12 @@ class RawAnswersTest {
 
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final Map<String, byte[]> data = new ConcurrentHashMap<>();
   @TempDir private Path folder = Path.of(".");
 
   RawAnswersTest() throws IOException {
     server.createContext("/", RawAnswersTest::answer);
+    server.createContext("/cut/", this::storeCutValues);
     server.start();
   }
 
@@ -55,6 +59,17 @@ class RawAnswersTest {
         exchange.getResponseHeaders().add("Location", "/lost");
         exchange.sendResponseHeaders(exchange.getRequestMethod().equals("PUT") ? 200 : 307, -1);
       }
+    }
+  }
+
+  private void storeCutValues(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String key = exchange.getRequestURI().getPath();
+      if (exchange.getRequestMethod().equals("PUT")) {
+        data.put(key, exchange.getRequestBody().readNBytes(255));
+      }
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(data.getOrDefault(key, new byte[0]));
     }
   }
 
@@ -107,6 +122,30 @@ class RawAnswersTest {
     assertTrue(
         text.replaceAll(" +", " ").contains("answered 0: {\n \"value\": 1\n }\n stderr: slow"),
         text);
+  }
+
+  @Test
+  void is_shown_for_wrong_ballast_on_the_page_of_any_contradiction() throws IOException {
+    Path file = Path.of(describe("read: {http: 'GET http://{address}:{client}/kv/{key}'}"));
+    Files.writeString(file, Files.readString(file).replace("/kv/", "/cut/"));
+    String terminal =
+        EmbeddedCommandLine.execute(
+                List.of(
+                    "run",
+                    "--program=" + file,
+                    "--results=" + folder.resolve("results"),
+                    "--set=ballast=1k",
+                    "--time=1s",
+                    "--seed=1"))
+            .text();
+
+    assertTrue(terminal.contains("damaged value on key 4000"), terminal);
+    String page = stored("report.html");
+    for (String wanted :
+        List.of("Operations in real time · key 4000", "core refused\" data-a", "token=***")) {
+      assertTrue(page.contains(wanted), wanted);
+    }
+    assertFalse((page + stored("counterexample.jsonl")).contains(TOKEN));
   }
 
   private String stored(String name) throws IOException {

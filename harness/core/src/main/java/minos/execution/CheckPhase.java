@@ -97,7 +97,7 @@ final class CheckPhase {
         "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, ended.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    Optional<KnownBug> known = knownBug(verdict, ended.faults());
+    Optional<KnownBug> known = knownBug(verdict, outcome.history(), ended.faults());
     RunInfo info = known.map(ended.info()::withKnownBug).orElse(ended.info());
     if (known.isPresent()) {
       info.writeTo(folder);
@@ -110,12 +110,12 @@ final class CheckPhase {
    * The known bug of the store that explains the verdict; empty if the run is valid or found
    * something new.
    */
-  private Optional<KnownBug> knownBug(Verdict verdict, List<FaultRecord> faults) {
+  private Optional<KnownBug> knownBug(Verdict verdict, Verdict history, List<FaultRecord> faults) {
     if (verdict.validity() == Validity.VALID) {
       return Optional.empty();
     }
     Set<String> anomalies =
-        Verdicts.counterexamples(verdict).map(found -> found.certificate().rule()).collect(toSet());
+        Verdicts.counterexamples(history).map(found -> found.certificate().rule()).collect(toSet());
     Set<String> injected =
         faults.stream().filter(FaultRecord::proven).map(it -> it.fault().label()).collect(toSet());
     String workload = request.test().clients().workload();

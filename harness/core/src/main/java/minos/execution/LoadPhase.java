@@ -137,6 +137,7 @@ final class LoadPhase {
       Outcome outcome =
           observed
               .outcome(request.checksInvariants())
+              .map(RunCheck.BALLAST, secrets::maskCounterexample)
               .withDoubts(RunTrustCheck.ofCoverage(notTested, result.stopped()))
               .withDoubts(
                   cluster.foreignCall().map(RepeatabilityCheck::foreignCall).orElse(List.of()));

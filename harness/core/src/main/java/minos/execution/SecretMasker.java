@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import minos.check.Counterexample;
+import minos.check.proof.Certificate;
 import minos.cluster.Secrets;
 import minos.fault.FaultRecord;
 import minos.history.Op;
+import minos.history.Operation;
 import minos.local.Folders;
+import minos.outcome.Finding;
 import minos.results.FileAccessException;
 
 /**
@@ -106,5 +111,33 @@ record SecretMasker(Secrets secrets) {
         }
       }
     }
+  }
+
+  /** For a finding whose operations have not passed through the history. */
+  Finding maskCounterexample(Finding finding) {
+    return finding.with(
+        finding.signature(),
+        Finding.Evidence.of(finding.evidence().counterexample().map(this::masked)));
+  }
+
+  private Counterexample masked(Counterexample found) {
+    if (!(found.certificate() instanceof Certificate.Told told)) {
+      return found;
+    }
+    UnaryOperator<Operation> masked =
+        it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
+    List<Operation> core = told.operations().stream().map(masked).toList();
+    Certificate proof =
+        new Certificate.Told(
+            told.rule(), core, told.evidence().mapTexts(secrets::mask), told.isTitled());
+    return new Counterexample(
+        masked.apply(found.refused()), found.possible(), proof, found.explanation(), found.order());
+  }
+
+  private Op maskWithValue(Op op) {
+    Object value = op.value() instanceof String text ? mask(text) : op.value();
+    return mask(
+        new Op(
+            op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), value, op.extra()));
   }
 }

@@ -59,8 +59,7 @@ final class ContradictionSection {
   }
 
   private static void faults(MarkupWriter markup, Timeline timeline, Contradiction found) {
-    if (timeline.faultPeriods().isEmpty()
-        || Story.of(timeline, List.of(), ROWS_MAX).hasSeveralFaults()) {
+    if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
     String around = timeline.faultsAround(found);

@@ -1,5 +1,6 @@
 package minos.report.run;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import minos.history.History;
 import minos.outcome.Doubt;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
 import minos.report.VerdictReasons;
@@ -65,7 +67,8 @@ public record RunReport(
         finished.faults().stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
         finished,
-        Contradiction.of(finished.verdict()),
+        Contradiction.of(finished.outcome().history())
+            .or(() -> Contradiction.of(finished.verdict())),
         spans,
         periods,
         statistics,
@@ -182,8 +185,18 @@ public record RunReport(
 
   /** What charts show of this run. */
   public Timeline timeline() {
+    long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
+    // Operations on ballast are not in the history.
+    List<OperationSpan> drawn =
+        contradiction.isPresent() && !outcome().foundBy(RunCheck.BALLAST).isEmpty()
+            ? Stream.concat(
+                    spans.stream(),
+                    contradiction.get().core().stream().filter(span -> span.index() > lastIndex))
+                .sorted(Comparator.comparingLong(OperationSpan::from))
+                .toList()
+            : spans;
     return new Timeline(
-        spans,
+        drawn,
         contradiction(),
         faultPeriods,
         surroundings.nodeActivity().nodes(),

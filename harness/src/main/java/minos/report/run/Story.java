@@ -13,7 +13,6 @@ import minos.cluster.DiskUse;
 import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
-import minos.run.Depth;
 
 /**
  * What happened to the nodes from the last good state to a failure: faults, also healed ones,
@@ -54,22 +53,17 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
    * @param eventsMax if there are more, those nearest to the operations are kept
    */
   public static Story of(RunReport run, int eventsMax) {
-    return of(
-        run.timeline(), run.finished().coverage().depth().ballast().contradiction(), eventsMax);
+    return of(run.timeline(), eventsMax);
   }
 
-  /**
-   * @param ballast answers that contradict each other; told if those of the history do not
-   */
-  public static Story of(Timeline timeline, List<Depth.Answer> ballast, int eventsMax) {
+  public static Story of(Timeline timeline, int eventsMax) {
     Optional<Contradiction> found = timeline.contradiction();
-    if (found.isEmpty() && ballast.isEmpty() && timeline.failingSince().isEmpty()) {
+    if (found.isEmpty() && timeline.failingSince().isEmpty()) {
       return new Story(List.of(), List.of(), 0, List.of());
     }
-    long since = ballast.isEmpty() ? timeline.failingSince().orElse(0) : ballast.getFirst().nanos();
-    long until = ballast.isEmpty() ? since + AFTERMATH_NANOS : ballast.getLast().nanos();
+    long since = timeline.failingSince().orElse(0);
     long start = found.map(Story::start).orElse(since - AFTERMATH_NANOS);
-    long end = found.map(Contradiction::seenNanos).orElse(until);
+    long end = found.map(Contradiction::seenNanos).orElse(since + AFTERMATH_NANOS);
     List<Event> all = new ArrayList<>();
     List<String> losses = new ArrayList<>();
     Consumer<Event> add =
@@ -92,8 +86,7 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
         .filter(period -> period.state() == NodeStates.State.LEADS)
         .forEach(
             period -> add.accept(event(timeline, period.from(), Kind.ELECTION, period.words())));
-    List<Event> operations =
-        found.map(it -> operations(timeline, it)).orElseGet(() -> operations(timeline, ballast));
+    List<Event> operations = found.map(it -> operations(timeline, it)).orElse(List.of());
     ToLongFunction<Event> distance =
         event ->
             operations.stream()
@@ -115,23 +108,12 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
   private static List<Event> operations(Timeline timeline, Contradiction found) {
     List<Event> events = new ArrayList<>();
     for (OperationSpan span : found.excerpt(OPERATIONS_MAX)) {
-      Kind kind = operationKind(span.index() == found.refused());
+      Kind kind = span.index() == found.refused() ? Kind.REFUSED_OPERATION : Kind.OPERATION;
       String at = span.node().isEmpty() ? "" : " at " + span.node();
       events.add(
           event(timeline, span.lastKnownTime(), kind, span.call() + at + ": " + span.result()));
     }
     return events;
-  }
-
-  private static List<Event> operations(Timeline timeline, List<Depth.Answer> ballast) {
-    return ballast.stream()
-        .map(it ->
-            event(timeline, it.nanos(), operationKind(it.equals(ballast.getLast())), it.what()))
-        .toList();
-  }
-
-  private static Kind operationKind(boolean isRefused) {
-    return isRefused ? Kind.REFUSED_OPERATION : Kind.OPERATION;
   }
 
   private static Event event(Timeline timeline, long nanos, Kind kind, String what) {

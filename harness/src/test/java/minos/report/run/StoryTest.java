@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import minos.cluster.DiskUse;
 import minos.fault.FaultExposure;
 import minos.report.FaultPeriod;
-import minos.run.Depth;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -59,24 +58,6 @@ class StoryTest {
   }
 
   @Test
-  void of_wrong_ballast_goes_from_its_write_to_its_read() {
-    Timeline timeline =
-        new Timeline(
-            List.of(),
-            Optional.empty(),
-            List.of(kill(2), kill(10), kill(22)),
-            List.of(),
-            0,
-            OptionalLong.empty());
-    List<Depth.Answer> ballast =
-        List.of(new Depth.Answer(9 * SECOND, "write"), new Depth.Answer(21 * SECOND, "read"));
-
-    assertEquals(
-        List.of("write", "kill at 10", "end of kill", "read"),
-        Story.of(timeline, ballast, 40).events().stream().map(Story.Event::what).toList());
-  }
-
-  @Test
   void names_the_files_that_its_power_losses_have_changed() {
     assertLinesMatch(
         List.of("at 10.000 s, n1 .*not synced: wal", "at 12.000 s, .*"), story(40).losses());
@@ -85,7 +66,7 @@ class StoryTest {
   private static List<String> faultsAround(OptionalLong failure) {
     List<FaultPeriod> faults = List.of(kill(2), kill(10), kill(12), kill(20));
     Timeline timeline = new Timeline(List.of(), Optional.empty(), faults, List.of(), 0, failure);
-    return Story.of(timeline, List.of(), 40).events().stream()
+    return Story.of(timeline, 40).events().stream()
         .filter(event -> event.kind() == Story.Kind.FAULT)
         .map(Story.Event::what)
         .toList();
@@ -101,7 +82,7 @@ class StoryTest {
             nodes,
             0,
             OptionalLong.empty());
-    return Story.of(timeline, List.of(), eventsMax);
+    return Story.of(timeline, eventsMax);
   }
 
   private static NodeStates down(String node, long second) {

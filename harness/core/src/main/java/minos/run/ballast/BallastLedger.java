@@ -2,12 +2,15 @@ package minos.run.ballast;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.Depth;
+import minos.run.ballast.WrongBallast.Rule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,9 @@ final class BallastLedger {
   /** Far above the keys of workloads, and within the range that a run has in an attached store. */
   static final long FIRST_KEY = 4_000_000;
 
+  private static final BallastCall UNDER_WAY =
+      new BallastCall("", 0, 0, Op.Type.INVOKE, Optional.empty());
+
   private final List<Key> keys = new ArrayList<>();
 
   /** By their version, less one. */
@@ -27,9 +33,7 @@ final class BallastLedger {
   static final class Change {
     private final Key key;
     private final Optional<BallastValue> value;
-    private Op.Type outcome = Op.Type.INVOKE;
-    private String node = "";
-    private long nanos;
+    private BallastCall call = UNDER_WAY;
 
     private Change(Key key, Optional<BallastValue> value) {
       this.key = key;
@@ -40,14 +44,20 @@ final class BallastLedger {
       return value.map(BallastValue::write).orElseGet(() -> BallastValue.delete(key.number));
     }
 
-    void end(Op.Type type, String at, long atNanos) {
-      outcome = type;
-      node = at;
-      nanos = atNanos;
-      if (type == Op.Type.OK) {
+    BallastCall call() {
+      return call;
+    }
+
+    void end(BallastCall ended) {
+      call = ended;
+      if (ended.outcome() == Op.Type.OK) {
+        if (key.acknowledged != null && !key.wasWrong) {
+          // A long run overwrites a million values.
+          key.acknowledged.call = key.acknowledged.call.withoutExchange();
+        }
         key.acknowledged = this;
       }
-      if (type != Op.Type.INFO) {
+      if (ended.outcome() != Op.Type.INFO) {
         key.open = null;
       }
     }
@@ -57,12 +67,12 @@ final class BallastLedger {
     }
 
     private Depth.Answer answer() {
-      return new Depth.Answer(nanos, request().f() + " of ballast at " + node + ": ok");
+      return new Depth.Answer(call.to(), request().f() + " of ballast at " + call.node() + ": ok");
     }
 
     private String describe() {
       return value.map(it -> BallastValue.describe(it.content())).orElse("its deletion")
-          + String.format(Locale.ROOT, " at %.1f s", nanos / 1e9);
+          + String.format(Locale.ROOT, " at %.1f s", call.to() / 1e9);
     }
   }
 
@@ -75,6 +85,7 @@ final class BallastLedger {
     private @Nullable Change open;
 
     private int readers;
+    private boolean wasWrong;
 
     private Key(long number) {
       this.number = number;
@@ -89,7 +100,7 @@ final class BallastLedger {
     }
 
     boolean mayBeRead() {
-      return open == null || open.outcome == Op.Type.INFO;
+      return open == null || open.call.outcome() == Op.Type.INFO;
     }
 
     /** Keeps changes away until {@link #endRead}. */
@@ -100,17 +111,6 @@ final class BallastLedger {
 
     void endRead() {
       readers--;
-    }
-  }
-
-  /**
-   * A result that a key must not have.
-   *
-   * @param wasOnceRight whether a store with stale reads may return it
-   */
-  record Mismatch(String sentence, boolean wasOnceRight, List<Depth.Answer> answers) {
-    Mismatch and(String remark) {
-      return new Mismatch(sentence + " " + remark, wasOnceRight, answers);
     }
   }
 
@@ -138,38 +138,45 @@ final class BallastLedger {
   }
 
   /** Compares the result of a read with what the key may hold; empty if it is right. */
-  Optional<Mismatch> check(Key key, @Nullable Object found, String node, long nanos) {
+  Optional<WrongBallast> check(Key key, @Nullable Object found, BallastCall read) {
     Change last = key.acknowledged;
     if ((last == null ? found == null : last.explains(found))
         || (key.open != null && key.open.explains(found))) {
       return Optional.empty();
     }
+    key.wasWrong = true;
     Optional<Change> source = source(key, found);
-    boolean wasRefused = source.filter(write -> write.outcome == Op.Type.FAIL).isPresent();
+    boolean wasRefused = source.filter(write -> write.call.outcome() == Op.Type.FAIL).isPresent();
     String origin =
         source
-            .map(
-                write -> wasRefused ? ", which " + write.node + " had refused" : ", an older value")
+            .map(write ->
+                wasRefused ? ", which " + write.call.node() + " had refused" : ", an older value")
             .orElse(found == null ? "" : ", which nobody wrote there");
     String sentence =
         String.format(
             Locale.ROOT,
-            "Ballast key %d: at %.1f s, %s returned %s%s; %s.",
-            key.number,
-            nanos / 1e9,
-            node,
+            "at %.1f s, %s returned %s%s; %s.",
+            read.to() / 1e9,
+            read.node(),
             BallastValue.describe(found),
             origin,
             last == null
                 ? "no write was acknowledged"
-                : last.node + " had acknowledged " + last.describe());
+                : last.call.node() + " had acknowledged " + last.describe());
     List<Depth.Answer> answers = new ArrayList<>();
     Optional.ofNullable(last).ifPresent(it -> answers.add(it.answer()));
     answers.add(
         new Depth.Answer(
-            nanos, "read of ballast at " + node + ": " + BallastValue.describe(found)));
+            read.to(), "read of ballast at " + read.node() + ": " + BallastValue.describe(found)));
+    boolean isDamaged = found != null && source.isEmpty();
+    Rule rule = isDamaged ? Rule.DAMAGED : wasRefused ? Rule.REFUSED : Rule.LOST;
+    List<Change> changes =
+        Stream.concat(source.stream(), Stream.ofNullable(last))
+            .sorted(Comparator.comparingLong(change -> change.call.from()))
+            .toList();
     return Optional.of(
-        new Mismatch(sentence, found == null || (source.isPresent() && !wasRefused), answers));
+        new WrongBallast(
+            rule, key.number, changes, read, BallastValue.abbreviate(found), sentence, answers));
   }
 
   private Optional<Change> source(Key key, @Nullable Object found) {

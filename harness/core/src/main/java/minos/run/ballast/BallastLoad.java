@@ -43,7 +43,7 @@ public final class BallastLoad implements AutoCloseable {
   private final Map<String, Reader> readers = new LinkedHashMap<>();
   private final List<SideClient> clients = new ArrayList<>();
   private final List<SideClient> writers = new ArrayList<>();
-  private final List<BallastLedger.Mismatch> violations = new ArrayList<>();
+  private final List<WrongBallast> violations = new ArrayList<>();
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
   private Seed seed;
@@ -131,7 +131,7 @@ public final class BallastLoad implements AutoCloseable {
         node,
         completion -> {
           open--;
-          change.end(completion.type(), node, nanos());
+          change.end(BallastCall.of(node, began, nanos(), completion));
           long pause = RETRY_NANOS;
           if (completion.type() == Op.Type.OK) {
             count(request.value());
@@ -191,6 +191,7 @@ public final class BallastLoad implements AutoCloseable {
         return;
       }
       BallastLedger.Key key = drawn.get();
+      long began = nanos();
       client.send(
           key.beginRead(),
           node,
@@ -199,7 +200,7 @@ public final class BallastLoad implements AutoCloseable {
             boolean isOk = completion.type() == Op.Type.OK;
             if (isOk && !isStopped) {
               ledger
-                  .check(key, completion.value(), node, nanos())
+                  .check(key, completion.value(), BallastCall.of(node, began, nanos(), completion))
                   .filter(wrong -> setting.plan().readsAreCurrent() || !wrong.wasOnceRight())
                   .ifPresent(violations::add);
               urgent--;
@@ -251,13 +252,11 @@ public final class BallastLoad implements AutoCloseable {
 
   /** Empty if all results were right. */
   public Optional<Verdict> verdict() {
-    String more =
+    String count =
         violations.size() > 1
-            ? String.format(Locale.ROOT, " %,d reads of ballast were wrong.", violations.size())
-            : "";
-    return violations.stream()
-        .findFirst()
-        .map(first -> Verdict.invalid(Depth.BALLAST, first.sentence() + more));
+            ? String.format(Locale.ROOT, "%,d reads of ballast were wrong.", violations.size())
+            : "One read of ballast was wrong.";
+    return violations.stream().findFirst().map(first -> first.and(count).verdict());
   }
 
   public Depth.Ballast summary() {

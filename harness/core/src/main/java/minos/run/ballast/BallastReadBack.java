@@ -2,6 +2,7 @@ package minos.run.ballast;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.readback.ReadBackLoop;
 
@@ -20,7 +22,7 @@ final class BallastReadBack implements AutoCloseable {
 
   private final BallastLoad.Setting setting;
   private final BallastLedger ledger;
-  private final List<BallastLedger.Mismatch> violations;
+  private final List<WrongBallast> violations;
   private final long patienceNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
   private final Set<BallastLedger.Key> shown = new HashSet<>();
@@ -35,7 +37,7 @@ final class BallastReadBack implements AutoCloseable {
       BallastLedger ledger,
       Set<String> answering,
       Duration patience,
-      List<BallastLedger.Mismatch> violations) {
+      List<WrongBallast> violations) {
     this.setting = setting;
     this.ledger = ledger;
     this.violations = violations;
@@ -53,8 +55,8 @@ final class BallastReadBack implements AutoCloseable {
   private final class NodeReads {
     private final String name;
     private final ReadBackLoop<BallastLedger.Key> loop =
-        new ReadBackLoop<>(
-            ledger.keys(), BallastLedger.Key::beginRead, this::check, setting.time());
+        new ReadBackLoop<>(ledger.keys(), this::begin, this::check, setting.time());
+    private final Map<BallastLedger.Key, Long> began = new HashMap<>();
     private long progressNanos = nanos();
     private boolean answers;
 
@@ -63,15 +65,21 @@ final class BallastReadBack implements AutoCloseable {
       this.answers = answers;
     }
 
+    private Invocation begin(BallastLedger.Key key) {
+      began.put(key, nanos());
+      return key.beginRead();
+    }
+
     private ReadBackLoop.Decision check(BallastLedger.Key key, Map<String, Completion> byNode) {
       Completion completion = Objects.requireNonNull(byNode.get(name));
       boolean isOk = completion.type() == Op.Type.OK;
       answers |= isOk;
-      Optional<BallastLedger.Mismatch> wrong =
-          isOk ? ledger.check(key, completion.value(), name, nanos()) : Optional.empty();
+      BallastCall read =
+          BallastCall.of(name, Objects.requireNonNull(began.remove(key)), nanos(), completion);
+      Optional<WrongBallast> wrong =
+          isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
       boolean mayBeLate =
-          !setting.plan().readsAreCurrent()
-              && wrong.filter(BallastLedger.Mismatch::wasOnceRight).isPresent();
+          !setting.plan().readsAreCurrent() && wrong.filter(WrongBallast::wasOnceRight).isPresent();
       if (isOk && !mayBeLate) {
         wrong.ifPresent(violations::add);
         shown.add(key);

@@ -78,4 +78,14 @@ record BallastValue(long key, int version, int bytes) {
         ? "'" + text + "'"
         : String.format(Locale.ROOT, "'%.24s...' (%,d characters)", text, text.length());
   }
+
+  /**
+   * Shortens a long string for tables; the hash tells apart strings that differ only further on.
+   */
+  static @Nullable Object abbreviate(@Nullable Object value) {
+    return value instanceof String text && text.length() > 40
+        ? String.format(
+            Locale.ROOT, "%.14s... (length %d, #%08x)", text, text.length(), text.hashCode())
+        : value;
+  }
 }

@@ -125,7 +125,8 @@ class BallastRunTest {
 
     assertInvalid(
         RunTrustCheck.of(result).verdictOnRun(),
-        "Ballast key 4000010: at .* s, n4 returned nothing; n. had acknowledged 'k4000010v.*");
+        "Ballast key 4000010: lost write: at .* s, n4 returned nothing; n. had acknowledged"
+            + " 'k4000010v.*");
     assertLinesMatch(
         Stream.of("write of ballast at n.: ok", "read of ballast at n4: nothing"),
         result.operations().coverage().depth().ballast().contradiction().stream()
@@ -152,7 +153,8 @@ class BallastRunTest {
                 : done;
 
     assertInvalid(
-        verdict(true), "Ballast key 4000020: .* had refused; no write was acknowledged.*");
+        verdict(true),
+        "Ballast key 4000020: dirty read: .* had refused; no write was acknowledged.*");
   }
 
   @ParameterizedTest

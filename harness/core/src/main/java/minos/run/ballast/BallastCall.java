@@ -1,0 +1,40 @@
+package minos.run.ballast;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.history.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation on ballast that has ended, without its value.
+ *
+ * @param from nanoseconds since the run began
+ * @param exchange see {@link Op#EXCHANGE}
+ */
+record BallastCall(String node, long from, long to, Op.Type outcome, Optional<Object> exchange) {
+  static BallastCall of(String node, long from, long to, Completion completion) {
+    return new BallastCall(
+        node,
+        from,
+        to,
+        completion.type(),
+        Optional.ofNullable(completion.extra().get(Op.EXCHANGE)));
+  }
+
+  BallastCall withoutExchange() {
+    return new BallastCall(node, from, to, outcome, Optional.empty());
+  }
+
+  Operation operation(long index, int process, Invocation request, @Nullable Object result) {
+    Map<String, Object> extra = new HashMap<>(Map.of("node", node));
+    exchange.ifPresent(it -> extra.put(Op.EXCHANGE, it));
+    return new Operation(
+        request.op(index, from, process),
+        Optional.of(
+            new Op(index + 1, to, process, outcome, request.f(), request.key(), result, extra)));
+  }
+}

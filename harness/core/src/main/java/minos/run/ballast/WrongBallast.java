@@ -1,0 +1,91 @@
+package minos.run.ballast;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import minos.check.Counterexample;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
+import minos.generate.Generator.Invocation;
+import minos.history.Operation;
+import minos.run.Depth;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read whose result its key must not have.
+ *
+ * @param changes the write of what was read and the last acknowledged change, if they exist, by
+ *     time
+ * @param found see {@link BallastValue#abbreviate}
+ * @param evidence what follows the rule in a sentence
+ */
+record WrongBallast(
+    Rule rule,
+    long key,
+    List<BallastLedger.Change> changes,
+    BallastCall read,
+    @Nullable Object found,
+    String evidence,
+    List<Depth.Answer> answers) {
+  /** Reports identify operations by their indices, so these are above those of any history. */
+  private static final long FIRST_INDEX = 2_000_000_000;
+
+  private static final int WRITER = 90_000;
+  private static final int READER = 90_001;
+
+  enum Rule {
+    LOST(
+        "lost write",
+        "The last change was acknowledged before the read began, and no later change explains the"
+            + " result."),
+    REFUSED("dirty read", "Only one write had this value, and the store has refused it."),
+    DAMAGED("damaged value", "No write to this key had this value.");
+
+    private final String title;
+    private final String explanation;
+
+    Rule(String title, String explanation) {
+      this.title = title;
+      this.explanation = explanation;
+    }
+  }
+
+  /** Whether a store with stale reads may return it. */
+  boolean wasOnceRight() {
+    return rule == Rule.LOST;
+  }
+
+  WrongBallast and(String remark) {
+    return new WrongBallast(rule, key, changes, read, found, evidence + " " + remark, answers);
+  }
+
+  Verdict verdict() {
+    List<Operation> core = new ArrayList<>();
+    for (BallastLedger.Change change : changes) {
+      Invocation sent = change.request();
+      Invocation shown = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
+      core.add(
+          change.call().operation(FIRST_INDEX + 2L * core.size(), WRITER, shown, shown.value()));
+    }
+    core.add(
+        read.operation(
+            FIRST_INDEX + 2L * core.size(), READER, new Invocation("read", key, null), found));
+    List<String> explanation =
+        List.of(
+            "Cause: " + rule.title + ".",
+            rule.explanation,
+            "This key is ballast, which has one change at a time and is not in history.jsonl; its other operations were not kept. Process %s stands for its writers, and %s for its readers."
+                .formatted(WRITER, READER));
+    Certificate proof = new Certificate.Told(rule.title, core, Reason.of(evidence), true);
+    Counterexample wrong =
+        new Counterexample(core.getLast(), List.of(), proof, () -> explanation, List::of);
+    return new Verdict(
+        Validity.INVALID,
+        Depth.BALLAST,
+        List.of("Ballast key " + key + ": " + wrong.sentence()),
+        List.of(),
+        Optional.of(wrong));
+  }
+}
