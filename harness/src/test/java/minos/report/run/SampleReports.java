@@ -253,6 +253,45 @@ public final class SampleReports {
     return report(new History(story.ops), Verdict.valid("linearizable"), List.of(kill, unproven));
   }
 
+  /** A run with a correct history, in which a server has printed stacks. */
+  public static RunReport withStacks(RunCheck check) {
+    Finding found =
+        Finding.of(check, true, List.of("n2 has printed stacks."))
+            .with(
+                Signature.of("in apply", List.of("apply")),
+                Finding.Evidence.at(
+                    "n2", OptionalLong.of(6_000 * MILLI), "</pre><script>apply()</script>"));
+    return report(
+        INFO,
+        keysInTurn().finished().history(),
+        Outcome.EMPTY.withFindings(List.of(found)),
+        List.of(partition()));
+  }
+
+  /** A run with a correct history, and a wrong read that is not in it. */
+  public static RunReport wrongBallast() {
+    Op asked =
+        new Op(9_000, 14_000 * MILLI, 90_001, Op.Type.INVOKE, "read", 4_000_000L, null, Map.of());
+    Op ended =
+        new Op(
+            9_001,
+            14_010 * MILLI,
+            90_001,
+            Op.Type.OK,
+            "read",
+            4_000_000L,
+            "x",
+            Map.of(Op.EXCHANGE, List.of("GET /", "answered 200: <script>x()</script>")));
+    Operation read = new Operation(asked, Optional.of(ended));
+    Certificate proof = new Certificate.Told("damaged value", List.of(read), "Nobody wrote x.");
+    Verdict verdict = Verdict.invalid("ballast", new Counterexample(read, List.of(), proof));
+    return report(
+        INFO,
+        keysInTurn().finished().history(),
+        Outcome.EMPTY.with(RunCheck.BALLAST, verdict),
+        List.of(partition()));
+  }
+
   public static RunReport report(History history, Verdict verdict, List<FaultRecord> faults) {
     return report(INFO, history, verdict, faults);
   }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A space-time diagram")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class TracePageTest {
+public class TracePageTest {
   private static final long MILLI = 1_000_000;
 
   private record Hello(String name) {}
@@ -117,6 +117,10 @@ class TracePageTest {
       assertTrue(next > at, () -> text + " is missing or too early in " + html);
       at = next;
     }
+  }
+
+  public static String samplePage() {
+    return page(timeline(3));
   }
 
   private static String page(RunTrace timeline) {
