@@ -109,6 +109,9 @@ class RawAnswersTest {
       }
     }
     assertTrue(stored("report.html").contains("&lt;b&gt;"));
+    Path history = Files.writeString(folder.resolve("copy.jsonl"), stored("history.jsonl"));
+    String checked = EmbeddedCommandLine.execute(List.of("check", history.toString())).text();
+    assertTrue(checked.contains("redirected 307") && !checked.contains("key=exchange"), checked);
   }
 
   @Test

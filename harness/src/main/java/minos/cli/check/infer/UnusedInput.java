@@ -13,6 +13,7 @@ import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
 import minos.history.Indices;
+import minos.history.Op;
 import minos.history.RecordedProcess;
 import minos.history.Values;
 import minos.history.format.FieldNames;
@@ -79,7 +80,8 @@ public final class UnusedInput {
             name.equals("error")
                 ? !columns.isOk(operation) || "".equals(held)
                 : KNOWN.contains(name.toLowerCase(Locale.ROOT));
-        boolean isNew = held != null && !isKnown && !names.contains(name);
+        boolean isRawAnswer = name.equals(Op.EXCHANGE) && held instanceof List<?>;
+        boolean isNew = held != null && !isKnown && !isRawAnswer && !names.contains(name);
         if (isNew && columns.values().find(held) != value) {
           names.add(name);
         }
