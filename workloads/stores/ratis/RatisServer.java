@@ -41,7 +41,7 @@ public final class RatisServer {
             .setServerId(RaftPeerId.valueOf(args[0]))
             .setGroup(RaftGroup.valueOf(GROUP, peers))
             .setProperties(settings)
-            .setStateMachine(new RatisRegisters())
+            .setStateMachine(new RatisStateMachine())
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     try {

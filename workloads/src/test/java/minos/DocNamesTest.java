@@ -47,8 +47,9 @@ class DocNamesTest {
           "ErrNoKey",
           "ErrVersion");
 
-  /** Options of {@code .ci/release}. */
-  private static final Set<String> FOREIGN_OPTIONS = Set.of("--draft", "--skip-tests");
+  /** Options of {@code .ci/release}, and of Node.js. */
+  private static final Set<String> FOREIGN_OPTIONS =
+      Set.of("--draft", "--skip-tests", "--trace-sigint");
 
   @ParameterizedTest
   @MethodSource("minos.DocLinksTest#pages")

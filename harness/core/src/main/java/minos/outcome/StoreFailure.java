@@ -2,6 +2,7 @@ package minos.outcome;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,10 +43,7 @@ public enum StoreFailure {
 
   /** What a finding of a check is called; empty if it is a violation like any other. */
   public static Optional<StoreFailure> foundBy(RunCheck check) {
-    return switch (check) {
-      case RECOVERY -> Optional.of(DID_NOT_RECOVER);
-      case NODES -> Optional.of(SERVER_FAILED);
-      default -> Optional.empty();
-    };
+    return Optional.ofNullable(
+        Map.of(RunCheck.RECOVERY, DID_NOT_RECOVER, RunCheck.NODES, SERVER_FAILED).get(check));
   }
 }

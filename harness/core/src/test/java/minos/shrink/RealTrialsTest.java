@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.fault.Fault;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
@@ -125,6 +126,22 @@ class RealTrialsTest {
     assertTrue(lucky.get() > 0, lines::toString);
     assertEquals(7, result.smallest().schedule().operations());
     assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void replaces_a_power_loss_by_a_kill_if_that_is_enough() {
+    Fault loss =
+        new Fault.Resolved(
+            Fault.byLabel("power-loss-one").orElseThrow(), new FaultValue.Nodes(List.of("n1")));
+    RunSchedule dense = WHOLE.withFaults(List.of(kill("n1", 4).with(loss)));
+
+    RunSchedule least =
+        shrinkWith(LONG, dense, false, schedule -> new Immediate(schedule, it -> kills(it, "n1")))
+            .smallest()
+            .schedule();
+
+    assertEquals(
+        List.of("kill-n1"), least.faults().stream().map(it -> it.fault().label()).toList());
   }
 
   @Test
@@ -310,7 +327,9 @@ class RealTrialsTest {
   private static boolean kills(RunSchedule it, String node) {
     return it.faults().stream()
         .anyMatch(entry ->
-            entry.fault() instanceof Fault.Resolved killed && killed.named().contains(node));
+            entry.fault() instanceof Fault.Resolved killed
+                && killed.family() == Fault.Family.KILL
+                && killed.named().contains(node));
   }
 
   private static final RunSchedule WHOLE = whole();

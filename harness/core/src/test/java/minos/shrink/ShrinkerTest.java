@@ -111,7 +111,12 @@ class ShrinkerTest {
     RunSchedule least =
         new Shrinker(
                 whole,
-                new SimulatedTrials(it -> it.faults().size() == 1, () -> false, 1),
+                new SimulatedTrials(
+                    it ->
+                        it.faults().stream()
+                            .anyMatch(entry -> entry.fault().family() == Fault.Family.KILL),
+                    () -> false,
+                    1),
                 false,
                 false,
                 this::step)

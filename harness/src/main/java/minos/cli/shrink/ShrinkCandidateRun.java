@@ -74,7 +74,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isCutOff());
     }
     List<Finding> findings = finished.outcome().distinctFindings();
-    Optional<Finding> same = findings.stream().filter(setting.wanted()::matches).findFirst();
+    Optional<Finding> same = findings.stream().filter(this::isWanted).findFirst();
     if (same.isEmpty()) {
       if (findings.isEmpty()
           || execution.isCutOff()
@@ -113,6 +113,16 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         finished.faults(),
         finished.coverage(),
         finished.checkNanos());
+  }
+
+  /**
+   * Removing operations changes a symptom: without a later read, a stale read looks like a lost
+   * write.
+   */
+  private boolean isWanted(Finding found) {
+    boolean repeatsOperations =
+        schedule.load().isEmpty() && setting.wanted().check() == RunCheck.HISTORY;
+    return repeatsOperations ? found.check() == RunCheck.HISTORY : setting.wanted().matches(found);
   }
 
   /** The operations of the history that show a finding. */

@@ -121,7 +121,7 @@ class SuiteReportFormatsTest {
     assertTrue(
         HtmlSummary.of(
                 suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))), "")
-            .contains("Failed: a server failed by itself"));
+            .contains("Failed: a server failed"));
     assertTrue(
         HtmlSummary.of(silent, "")
             .contains("The store did not serve clients again after all faults were healed."));

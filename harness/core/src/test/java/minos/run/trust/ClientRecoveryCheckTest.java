@@ -83,7 +83,8 @@ class ClientRecoveryCheckTest {
     assertEquals(Optional.of(StoreFailure.SERVER_FAILED), outcome.failure());
     assertEquals(Validity.UNKNOWN, outcome.validity());
     assertTrue(outcome.verdict().reasons().getFirst().contains("n1 exited"), outcome::toString);
-    assertTrue(outcome.verdict().reasons().get(1).startsWith("Final reads"), outcome::toString);
+    assertTrue(outcome.isDoubtedBy(RunCheck.RECOVERY));
+    assertEquals(List.of(), outcome.causes());
   }
 
   @Test

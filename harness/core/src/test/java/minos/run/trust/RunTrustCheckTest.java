@@ -141,8 +141,12 @@ class RunTrustCheckTest {
 
     Verdict verdict = RunTrustCheck.of(runner.run()).verdictOnRun();
 
+    assertEquals(
+        List.of("The run was stopped after 0.0 s, before it was complete."), verdict.reasons());
     assertTrue(
         verdict
+            .parts()
+            .getFirst()
             .reasons()
             .contains("Fault pause was requested but never started: the run was stopped."),
         verdict.reasons()::toString);

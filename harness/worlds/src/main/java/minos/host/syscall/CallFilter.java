@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +27,9 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
 
   private static final int ARCHITECTURE = 4;
   private static final int ARGUMENTS = 16;
+
+  private static final Set<SystemCall> ALSO_ON_SOCKETS =
+      Set.of(SystemCall.WRITE, SystemCall.WRITEV, SystemCall.SENDFILE, SystemCall.SPLICE);
 
   private static final int MAP_SHARED = 1;
   private static final int F_DUPFD = 0;
@@ -62,28 +66,27 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
   }
 
   private List<Instruction> decision(SystemCall call) {
-    return switch (call) {
+    if (!allOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
       // A start opens thousands of files only to read them.
-      case OPEN, OPENAT ->
-          allOpens
-              ? List.of(NOTIFY)
-              : notifyIfAny(
-                  call == SystemCall.OPEN ? 1 : 2,
-                  new Comparison(IF_ANY_BIT, FileCall.WRITE_MODES | FileCall.CREATE));
+      return notifyIfAny(
+          call == SystemCall.OPEN ? 1 : 2,
+          new Comparison(IF_ANY_BIT, FileCall.WRITE_MODES | FileCall.CREATE));
+    }
+    if (!allWrites && ALSO_ON_SOCKETS.contains(call)) {
       // A shell moves its files to the standard descriptors, 0 to 2.
-      case WRITE, WRITEV, SENDFILE, SPLICE ->
-          allWrites
-              ? List.of(NOTIFY)
-              : notifyIfAny(
-                  call.first,
-                  new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),
-                  equal(0),
-                  equal(1),
-                  equal(2));
-      case MMAP -> notifyIfAny(3, new Comparison(IF_ANY_BIT, MAP_SHARED));
-      case FCNTL -> notifyIfAny(1, equal(F_DUPFD), equal(F_DUPFD_CLOEXEC));
-      default -> List.of(NOTIFY);
-    };
+      return notifyIfAny(
+          call.first,
+          new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),
+          equal(0),
+          equal(1),
+          equal(2));
+    }
+    if (call == SystemCall.MMAP) {
+      return notifyIfAny(3, new Comparison(IF_ANY_BIT, MAP_SHARED));
+    }
+    return call == SystemCall.FCNTL
+        ? notifyIfAny(1, equal(F_DUPFD), equal(F_DUPFD_CLOEXEC))
+        : List.of(NOTIFY);
   }
 
   private static List<Instruction> notifyIfAny(int argument, Comparison... comparisons) {

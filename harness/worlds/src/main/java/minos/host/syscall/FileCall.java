@@ -160,12 +160,10 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
 
   /** Whether a call opens with O_DSYNC, as far as that is known without the caller's memory. */
   static boolean mayOpenSynchronously(CallListener.Call call) {
-    return switch (call.which) {
-      case OPEN -> (call.argument(1) & SYNCHRONOUS) != 0;
-      case OPENAT -> (call.argument(2) & SYNCHRONOUS) != 0;
-      case OPENAT2 -> true;
-      default -> false;
-    };
+    if (call.which == SystemCall.OPEN || call.which == SystemCall.OPENAT) {
+      return (call.argument(call.which == SystemCall.OPEN ? 1 : 2) & SYNCHRONOUS) != 0;
+    }
+    return call.which == SystemCall.OPENAT2;
   }
 
   /** As in kinds of calls; empty if it is no crash point. */

@@ -3,6 +3,7 @@ package minos.host.syscall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.OptionalLong;
+import java.util.Set;
 import minos.host.unsynced.UnsyncedData;
 
 /** The position and the flags of the descriptor that a call uses. */
@@ -36,16 +37,21 @@ record OpenDescriptor(long position, long flags) {
 
   /** Where a call writes that many bytes. */
   UnsyncedData.SynchronousWrite locate(CallListener.Call call, long bytes) throws IOException {
-    long given =
-        switch (call.which) {
-          case PWRITE, PWRITEV, PWRITEV2 -> call.argument(3);
-          case SPLICE, COPY_FILE_RANGE -> call.argument(3) == 0 ? -1 : call.numbers(3, 1)[0];
-          default -> -1;
-        };
+    long given = givenPosition(call);
     // With O_APPEND, Linux ignores the position of a pwrite.
     return (flags & APPEND) != 0
         ? new UnsyncedData.SynchronousWrite(call.thread, OptionalLong.empty(), bytes, true)
         : new UnsyncedData.SynchronousWrite(
             call.thread, OptionalLong.of(given < 0 ? position : given), bytes, given < 0);
+  }
+
+  /** Negative if the call writes at the position of its descriptor. */
+  private static long givenPosition(CallListener.Call call) throws IOException {
+    if (call.which == SystemCall.SPLICE || call.which == SystemCall.COPY_FILE_RANGE) {
+      return call.argument(3) == 0 ? -1 : call.numbers(3, 1)[0];
+    }
+    return Set.of(SystemCall.PWRITE, SystemCall.PWRITEV, SystemCall.PWRITEV2).contains(call.which)
+        ? call.argument(3)
+        : -1;
   }
 }

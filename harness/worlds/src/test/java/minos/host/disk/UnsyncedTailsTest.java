@@ -1,7 +1,6 @@
 package minos.host.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +26,12 @@ class UnsyncedTailsTest {
   }
 
   @Test
-  void keeps_some_but_not_all_of_the_lost_end() throws Exception {
-    assertTrue(torn("synced;abc", "synced;").matches("synced;ab?"));
-    assertTrue(torn("synced;abc___", "synced;______").matches("synced;a[b_]____"));
+  void keeps_whole_pages_but_not_all_of_the_lost_end() throws Exception {
+    String synced = "s".repeat(4094);
+
+    assertEquals(synced + "ab", torn(synced + "abc", synced));
+    assertEquals(synced + "ab____", torn(synced + "abc___", synced + "______"));
+    assertEquals("", torn("4711", ""));
   }
 
   @Test

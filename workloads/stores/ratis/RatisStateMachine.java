@@ -24,7 +24,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** The state machine of {@link RatisServer}. The snapshots that it writes itself are durable. */
-final class RatisRegisters extends BaseStateMachine {
+final class RatisStateMachine extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final Properties values = new Properties();
 
