@@ -109,12 +109,6 @@
       <artifactId>groovy</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- A database for the tests of the client for SQL. -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("docs/store.schema.json")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoreSchemaTest {
-  private static final Path DOCS = Path.of("..", "docs");
+  private static final Path DOCS = Path.of("..", "..", "docs");
   private static final String STORE = "command: s\nread: {command: r}\nwrite: {command: w}\n";
   private static final String KNOWN = "known keys: ";
 

@@ -2,6 +2,7 @@ package minos.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,13 +27,13 @@ import minos.cluster.Client.Completion;
 import minos.cluster.StoreChoices;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
 import minos.store.client.DescribedStoreClient;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
-import minos.systems.InstalledInterpreter;
 import minos.time.RealTime;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.DisplayName;
@@ -103,7 +104,7 @@ class BrokenExchangeTest {
   @EnumSource
   void reports_ok_or_fail_only_if_that_is_what_the_server_did(Kind kind) throws Exception {
     if (kind == Kind.COMMAND) {
-      String unused = InstalledInterpreter.needed("curl");
+      assumeTrue(LocalProgram.find("curl").isPresent(), "there is no curl on the PATH");
     }
     StoreDescription store =
         StoreDescriptionParser.read(

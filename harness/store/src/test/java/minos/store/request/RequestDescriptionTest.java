@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("What a client makes of an answer")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RequestDescriptionTest {
-  private static final Path PROGRAMS = Path.of("..", "docs", "programs");
+  private static final Path PROGRAMS = Path.of("..", "..", "docs", "programs");
 
   @ParameterizedTest(name = "{0} of {1}, {2}: {3}")
   @CsvSource({
