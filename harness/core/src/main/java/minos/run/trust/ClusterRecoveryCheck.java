@@ -99,7 +99,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
         case Next.Invoke(Invocation wanted, Generator rest) -> {
           work = rest;
           if (!reads.contains(wanted.f())) {
-            if (isAnswered(wanted, process)) {
+            if (requestAnswer(wanted, process)) {
               return Optional.empty();
             }
             refused = Optional.of("no response to " + wanted.f() + " after healing");
@@ -115,7 +115,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
     return refused;
   }
 
-  private boolean isAnswered(Invocation wanted, int process) {
+  private boolean requestAnswer(Invocation wanted, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
       client.invoke(wanted.op(0, 0, process), done -> answered[0] = true);
