@@ -37,6 +37,10 @@ def put(key: str, value: str) -> None:
     print(json.dumps([key, values[key]]), file=log, flush=True)
     if mode != "no-sync":
         os.fsync(log.fileno())
+    if mode == "moves-in":
+        with open(folder + ".outside", "w") as outside:
+            outside.write(value)
+        os.rename(outside.name, folder + "/latest")
     if mode == "deadlock" and log.tell() > 300:
         compact()
 

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import minos.host.syscall.SupervisorProbe;
+import minos.local.Folders;
 import minos.local.LocalProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -79,6 +81,13 @@ class FindingsRunTest {
   }
 
   @Test
+  void is_unknown_if_its_power_losses_have_to_spare_a_file() throws Exception {
+    try (MinosProcess run = run("moves-in", "--faults=power-loss-all")) {
+      assertEnds(run, 2, "Not tested: durability", "Minos had to spare");
+    }
+  }
+
+  @Test
   void fails_a_store_that_cuts_values_short() throws Exception {
     try (MinosProcess run = run("cuts-values", "--faults=none", "--set=ballast=1m")) {
       assertEnds(run, 1, "(255 characters)");
@@ -87,7 +96,8 @@ class FindingsRunTest {
 
   @Test
   void identifies_a_crash_and_keeps_the_data_that_causes_it() throws Exception {
-    try (MinosProcess run = run("crash-in-recovery", "--faults=kill-all")) {
+    try (MinosProcess run =
+        run("crash-in-recovery", "--faults=kill-all", "--report=" + folder.resolve("report"))) {
       assertEnds(
           run,
           2,
@@ -95,6 +105,11 @@ class FindingsRunTest {
           "in the restart after kill-all",
           "ValueError: N records are too many, in recover");
       assertTrue(Files.size(run.folder().resolve("data/n1/log")) > 0);
+      assertEquals(
+          List.of(),
+          Folders.files(folder.resolve("report")).stream()
+              .filter(it -> it.endsWith("n1/log"))
+              .toList());
     }
   }
 
@@ -125,6 +140,7 @@ class FindingsRunTest {
     try (MinosProcess run = run("needs-io-uring")) {
       assertEnds(run, 0, "did not start without io_uring");
       assertFalse(Files.exists(run.folder().resolve("data")));
+      assertFalse(run.said().contains("could not"), run.said());
     }
   }
 

@@ -165,7 +165,10 @@ class RealTrialsTest {
   void keeps_the_fault_nearest_to_the_contradiction_and_tries_no_fault_last() {
     RunSchedule dense = WHOLE.withFaults(List.of(kill("n3", 0), kill("n1", 4), kill("n2", 8)));
     List<Integer> sizes = Collections.synchronizedList(new ArrayList<>());
-    Predicate<RunSchedule> anyKill = it -> sizes.add(it.faults().size()) && !it.faults().isEmpty();
+    Predicate<RunSchedule> anyKill =
+        it ->
+            sizes.add(it.faults().size())
+                && Stream.of("n1", "n2", "n3").anyMatch(node -> kills(it, node));
 
     RunSchedule least =
         shrinkWith(LONG, dense, false, schedule -> new Immediate(schedule, anyKill))

@@ -114,6 +114,7 @@ public final class CaseRunResultFactory {
                     ? "not linearizable"
                     : "failed check of " + first.check().label());
     if (first.kind() != Finding.Kind.CONTRADICTION && first.isIdentified()) {
+      anomaly = first.check() == RunCheck.LOG_REPORTS ? first.kind().words() : anomaly;
       String words =
           first.kind() == Finding.Kind.HANG
               ? "in " + String.join(", ", first.signature().frames())

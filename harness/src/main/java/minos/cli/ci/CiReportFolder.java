@@ -93,8 +93,10 @@ public record CiReportFolder(Path path) {
     if (!Files.isDirectory(from)) {
       return;
     }
+    // CI publishes this folder, and a core dump has the tokens in the environment of its server.
+    Path data = new RunFolder(from).data();
     try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(it -> !it.startsWith(data)).toList()) {
         Path target = to.resolve(from.relativize(file).toString());
         if (Files.isDirectory(file)) {
           Files.createDirectories(target);

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import minos.check.Validity;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.report.FaultPeriod;
@@ -54,10 +53,10 @@ public final class CoverageText {
     return lines.stream().filter(line -> !line.isEmpty()).toList();
   }
 
-  /** The limits of a verdict; empty for a violation, which stands whatever else was left out. */
+  /** The limits of a verdict; empty with a finding, which stands whatever else was left out. */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
-    return run.outcome().validity() == Validity.INVALID
+    return !run.outcome().findings().isEmpty()
         ? List.of()
         : NotTestedText.brief(entries, "verdict.json");
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.outcome.Finding;
 import minos.outcome.StoreFailure;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
@@ -154,6 +155,7 @@ public final class HtmlSummary {
     Set<Optional<StoreFailure>> found =
         report.cases().stream()
             .filter(each -> each.status() == CaseStatus.VIOLATION)
+            .filter(each -> !isLogReport(each))
             .map(HtmlSummary::failure)
             .collect(Collectors.toSet());
     if (found.contains(Optional.<StoreFailure>empty())) {
@@ -171,12 +173,21 @@ public final class HtmlSummary {
     return each.finding().flatMap(finding -> StoreFailure.named(finding.anomaly()));
   }
 
+  private static boolean isLogReport(CaseReport each) {
+    return each.finding()
+        .filter(it -> it.anomaly().equals(Finding.Kind.LOG_REPORT.words()))
+        .isPresent();
+  }
+
   private static String meaning(CaseReport each) {
     boolean isFound = each.status() == CaseStatus.VIOLATION || each.status() == CaseStatus.UNKNOWN;
     return failure(each)
         .filter(failure -> isFound)
         .map(StoreFailure::sentence)
-        .orElseGet(() -> meaning(each.status()));
+        .orElseGet(() ->
+            isFound && isLogReport(each)
+                ? "A server has logged an error that it must not have."
+                : meaning(each.status()));
   }
 
   private static String meaning(CaseStatus standing) {

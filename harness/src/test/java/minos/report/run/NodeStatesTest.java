@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import minos.cluster.Traced;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
 import minos.report.picture.OperationSpan;
 import minos.report.run.NodeStates.State;
 import minos.report.run.NodeStates.StatePeriod;
@@ -134,5 +138,17 @@ class NodeStatesTest {
         0,
         0,
         true);
+  }
+
+  @Test
+  void has_a_node_down_from_its_crash_on() {
+    Finding crash =
+        Finding.of(RunCheck.NODES, false, List.of("n1 exited."))
+            .with(
+                Signature.of("panic", List.of()),
+                Finding.Evidence.at("n1", OptionalLong.of(5), ""));
+    NodeStates states = new NodeStates("n1", List.of()).withCrashes(List.of(crash), List.of(), END);
+
+    assertEquals(List.of("up", "down"), List.of(states.at(4), states.at(END)));
   }
 }

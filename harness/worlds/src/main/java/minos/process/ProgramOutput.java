@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import minos.cluster.LogArrivalTimes;
@@ -101,10 +102,14 @@ public record ProgramOutput(Path folder) {
     for (String stream : streams) {
       if (Files.exists(file(node, stream))) {
         Path own = Files.createDirectories(target.resolve(node));
-        Files.copy(file(node, stream), own.resolve(stream));
+        // A start that failed may have left its output there.
+        Files.copy(file(node, stream), own.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
         Path times = LogArrivalTimes.file(file(node, stream));
         if (times.toFile().length() > 0) {
-          Files.copy(times, LogArrivalTimes.file(own.resolve(stream)));
+          Files.copy(
+              times,
+              LogArrivalTimes.file(own.resolve(stream)),
+              StandardCopyOption.REPLACE_EXISTING);
         }
       }
     }
