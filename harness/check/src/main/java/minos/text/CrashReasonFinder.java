@@ -48,6 +48,12 @@ public final class CrashReasonFinder {
               "(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n(?!stack backtrace|note:"
                   + " ).+)?)(?:\\nstack backtrace:|\\n"
                   + " +.*){0,300}"),
+          // Node: the line below the marked source, also if it has no stack
+          Pattern.compile("(?m)^ *\\^+\\n+(.+)(?:\\n.*){0,60}?\\nNode\\.js v.*"),
+          // Python: the first of chained exceptions
+          Pattern.compile(
+              "(?m)^Traceback.*\\n(?:[ \\t].*\\n){1,300}(\\S.*)(?:\\n\\nThe above exception was the"
+                  + " direct cause.*\\n\\nTraceback.*\\n(?:[ \\t].*\\n){1,100}\\S.*){1,3}"),
           // Python, on a fatal signal
           Pattern.compile("(?m)^(Fatal Python error: .*)(?s:.*)"),
           // C and C++: a sanitizer, a failed assertion, an uncaught exception, a check of glibc
@@ -57,6 +63,10 @@ public final class CrashReasonFinder {
           Pattern.compile(
               "(?m)^((?:free|malloc|realloc)\\(\\): .*|double free .*|\\*{3} .* \\*{3}:"
                   + " terminated)"));
+
+  /** As in ZooKeeper's {@code ERROR Exiting JVM with code 1}, which follows each of its crashes. */
+  private static final Predicate<String> FAREWELL =
+      Pattern.compile("(?i)\\b(exiting|shutting down|exit (status|code))\\b").asPredicate();
 
   private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: (.*)");
 
@@ -103,7 +113,7 @@ public final class CrashReasonFinder {
                 shortened(reason(found.group(), found.group(1))),
                 found.group(),
                 text.substring(found.end())))
-        .filter(crash -> crash.rest().lines().noneMatch(REASON));
+        .filter(crash -> crash.rest().lines().noneMatch(REASON.and(FAREWELL.negate())));
   }
 
   /**

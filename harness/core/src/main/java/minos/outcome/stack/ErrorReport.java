@@ -71,10 +71,7 @@ public record ErrorReport(Signature signature, String text) {
     }
     String report = crash.map(CrashReasonFinder.Crash::report).orElse("");
     List<String> frames =
-        Stream.of(
-                report.substring(Math.max(0, report.lastIndexOf("\nCaused by: "))),
-                report,
-                coreStack)
+        Stream.of(rootCause(report), report, coreStack)
             .map(text -> topFrames(StackFrames.stacks(text)))
             .filter(found -> !found.isEmpty())
             .findFirst()
@@ -82,7 +79,7 @@ public record ErrorReport(Signature signature, String text) {
     // A server that dies of a signal has not chosen its last line.
     Optional<String> message =
         crash
-            .map(it -> withoutThread(it.reason()))
+            .map(it -> withoutData(it.reason()))
             .or(() ->
                 status.contains("SIG") ? Optional.empty() : CrashReasonFinder.lastMessage(output));
     String text =
@@ -95,9 +92,17 @@ public record ErrorReport(Signature signature, String text) {
         excerpt((text + "\n" + coreStack).strip()));
   }
 
-  /** Rust names the thread, and any thread may run the same code. */
-  private static String withoutThread(String reason) {
-    return reason.replaceFirst("^thread '[^']*' (\\(\\d+\\) )?", "");
+  /** Java prints it last, and Python first. */
+  private static String rootCause(String report) {
+    return report.substring(Math.max(0, report.lastIndexOf("\nCaused by: ")))
+        .split("\nThe above exception", 2)[0];
+  }
+
+  /** Rust names the thread, which may be any; Python's KeyError has only the key. */
+  private static String withoutData(String reason) {
+    return reason
+        .replaceFirst("^thread '[^']*' (\\(\\d+\\) )?", "")
+        .replaceFirst("^KeyError: .*", "KeyError: 'N'");
   }
 
   private static List<String> topFrames(List<String> stacks) {

@@ -90,6 +90,35 @@ class SignatureTest {
   }
 
   @Test
+  void is_that_of_the_cause_of_a_chained_exception() {
+    String wrapper =
+        """
+
+        The above exception was the direct cause of the following exception:
+
+        Traceback (most recent call last):
+          File "/app/store.py", line 9, in start
+        RuntimeError: cannot start
+        """;
+
+    assertEquals(ofCrash(sample("python")), ofCrash(sample("python") + wrapper));
+  }
+
+  @Test
+  void has_what_node_has_thrown_without_a_stack() {
+    assertEquals(
+        "lease expired",
+        ofCrash("/app/s.js:1\nthrow why\n^\nlease expired\n(Use `node ...`)\n\nNode.js v26.10.0\n")
+            .reason());
+  }
+
+  @Test
+  void is_not_that_of_a_last_line_that_only_announces_the_exit() {
+    assertEquals(
+        ofCrash(sample("java")), ofCrash(sample("java") + "ERROR Exiting JVM with code 1\n"));
+  }
+
+  @Test
   void of_a_signal_comes_from_the_core_dump_and_not_from_the_last_line() {
     String core =
         "#0  __strlen_avx2 () at ../sysdeps/strlen.S:76\n#1  0x4011d6 in apply (e=...) at s.c:3";

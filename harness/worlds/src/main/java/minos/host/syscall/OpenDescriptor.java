@@ -36,12 +36,12 @@ record OpenDescriptor(long position, long flags) {
   }
 
   /** Where a call writes that many bytes. */
-  UnsyncedData.SynchronousWrite locate(CallListener.Call call, long bytes) throws IOException {
+  UnsyncedData.Write locate(CallListener.Call call, long bytes) throws IOException {
     long given = givenPosition(call);
     // With O_APPEND, Linux ignores the position of a pwrite.
     return (flags & APPEND) != 0
-        ? new UnsyncedData.SynchronousWrite(call.thread, OptionalLong.empty(), bytes, true)
-        : new UnsyncedData.SynchronousWrite(
+        ? new UnsyncedData.Write(call.thread, OptionalLong.empty(), bytes, true)
+        : new UnsyncedData.Write(
             call.thread, OptionalLong.of(given < 0 ? position : given), bytes, given < 0);
   }
 

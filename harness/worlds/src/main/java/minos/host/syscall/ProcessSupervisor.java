@@ -42,6 +42,7 @@ public final class ProcessSupervisor extends Supervisor {
   private boolean needsAllWrites;
 
   private volatile boolean hasRefusedAsynchronousIo;
+  private boolean expectsPowerLoss;
   private long slowed;
   private long failed;
 
@@ -110,6 +111,7 @@ public final class ProcessSupervisor extends Supervisor {
     }
     forgetRepeats();
     files.beforeStart();
+    expectsPowerLoss = false;
     // It may write through copies of its descriptors, which have low numbers.
     needsAllWrites |= listener().isPresent() && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
@@ -145,7 +147,7 @@ public final class ProcessSupervisor extends Supervisor {
 
   @Override
   boolean letsRepeatsPass() {
-    return rule.equals(DiskRule.HEALTHY);
+    return rule.equals(DiskRule.HEALTHY) && !expectsPowerLoss;
   }
 
   @Override
@@ -269,6 +271,14 @@ public final class ProcessSupervisor extends Supervisor {
   /** If it has seen no write, as with mapped files, the size of what was opened for writing. */
   synchronized long written() throws IOException {
     return writtenBytes() > 0 ? writtenBytes() : files.writableBytes();
+  }
+
+  /**
+   * Looks at every call from now on, so that the loss also takes a write just after the last sync.
+   */
+  synchronized void expectPowerLoss() {
+    forgetRepeats();
+    expectsPowerLoss = true;
   }
 
   /** From now on no sync ends, so that a power loss can also take what is overwritten. */

@@ -20,9 +20,15 @@ final class RepeatedCalls {
   /** What was written for this long after a sync that passed may count as synced, too. */
   private static final long LIFETIME_NANOS = 100_000_000;
 
+  /**
+   * So many calls are looked at in each lifetime, so that a power loss of a slow store is exact.
+   */
+  private static final int EXACT_CALLS = 10;
+
   private final Map<Long, LongConsumer> counters = new HashMap<>();
   private final Set<Path> synced = new HashSet<>();
   private final Runnable expiry;
+  private int exactCalls;
   private long forgottenNanos = RealTime.systemNanos();
 
   /**
@@ -49,6 +55,9 @@ final class RepeatedCalls {
    * @param counter gets the bytes that each repeat writes
    */
   void remember(CallListener.Call call, FileCall onFile, LongConsumer counter) {
+    if (++exactCalls < EXACT_CALLS) {
+      return;
+    }
     Path file = onFile.file();
     if (onFile.effect() == Effect.WRITE
         && (call.which == SystemCall.WRITE || call.which == SystemCall.PWRITE)) {
@@ -84,6 +93,7 @@ final class RepeatedCalls {
     Set<Path> files = Set.copyOf(synced);
     synced.clear();
     counters.clear();
+    exactCalls = 0;
     forgottenNanos = RealTime.systemNanos();
     return files;
   }

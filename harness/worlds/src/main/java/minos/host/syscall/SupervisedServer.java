@@ -23,6 +23,7 @@ public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes whose sync it has not awaited. */
   private static final Duration STALL = Duration.ofMillis(60);
 
+  private static final Duration BEFORE_STALL = Duration.ofMillis(30);
   private static final Duration RECENT = Duration.ofSeconds(2);
   private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
   private static final String SLOW = "slow ";
@@ -57,6 +58,8 @@ public final class SupervisedServer implements Saboteur {
   /** See {@link Node#preparePowerLoss}. */
   public void pauseAndStall() throws FaultNotInjected {
     calls.release(); // a held thread cannot be paused
+    supervisor.expectPowerLoss();
+    Polling.pause(BEFORE_STALL);
     node.pause();
     try {
       supervisor.stall(WallClock.now().minus(RECENT));

@@ -62,9 +62,9 @@ final class WatchedData {
     Path other = onFile.other();
     switch (onFile.effect()) {
       case OPEN -> open(onFile);
-      case WRITE -> data.write(other);
+      case WRITE -> data.write(other, OpenDescriptor.of(call).locate(call, onFile.amount()));
       case SYNCHRONOUS_WRITE ->
-          data.write(other, OpenDescriptor.of(call).locate(call, onFile.amount()));
+          data.writeSynchronously(other, OpenDescriptor.of(call).locate(call, onFile.amount()));
       case MAP -> map(call, other);
       case TRUNCATE -> data.truncate(name, other, onFile.amount());
       case ALLOCATE -> allocate(call, onFile);

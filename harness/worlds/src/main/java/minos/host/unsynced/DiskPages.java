@@ -19,6 +19,9 @@ import minos.cluster.StoredFiles;
 final class DiskPages {
   static final int PAGE = 4096;
 
+  /** A server that never syncs must not fill the heap. */
+  private static final int PAGES_MAX = 1 << 15;
+
   private static final byte[] ZEROS = new byte[PAGE];
   private static final int READ_ONLY_CLOEXEC = 0x80000;
   private static final int SEEK_DATA = 3;
@@ -80,6 +83,20 @@ final class DiskPages {
       // A call that was under way has renamed or removed it.
     }
     return left;
+  }
+
+  /** Copies the unknown pages that overlap a range of bytes. */
+  void copyRange(Path file, long from, long to) throws IOException {
+    try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
+      for (int page = pages(from + 1) - 1; page < pages(to) && content.size() < PAGES_MAX; page++) {
+        if (!known.get(page)) {
+          byte[] copy = new byte[PAGE];
+          read(source, page, copy);
+          content.put(page, copy);
+          known.set(page);
+        }
+      }
+    }
   }
 
   /**

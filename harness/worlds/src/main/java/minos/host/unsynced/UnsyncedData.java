@@ -52,13 +52,12 @@ public final class UnsyncedData {
   public record Loss(long bytes, List<String> files, List<String> names, boolean isOnlyPosix) {}
 
   /**
-   * A write that returns only when it is durable, as with {@code O_DSYNC}.
+   * Where a thread writes.
    *
    * @param position empty for the end of the file
    * @param sharesPosition whether a write of another thread may move the position first
    */
-  public record SynchronousWrite(
-      int thread, OptionalLong position, long bytes, boolean sharesPosition) {}
+  public record Write(int thread, OptionalLong position, long bytes, boolean sharesPosition) {}
 
   /**
    * Begins with a folder that is durable.
@@ -148,8 +147,11 @@ public final class UnsyncedData {
     FileStatus.ofRegular(handle).ifPresent(files::track);
   }
 
-  public void write(Path handle) throws IOException {
-    change(handle, (file, status) -> file.beforeWrite(handle));
+  public void write(Path handle, Write write) throws IOException {
+    change(
+        handle,
+        (file, status) ->
+            file.beforeWrite(handle, write.position().orElse(status.size()), write.bytes()));
   }
 
   public void mapShared(Path handle) throws IOException {
@@ -183,7 +185,8 @@ public final class UnsyncedData {
         });
   }
 
-  public void write(Path handle, SynchronousWrite write) throws IOException {
+  /** Records a write that returns only when it is durable, as with {@code O_DSYNC}. */
+  public void writeSynchronously(Path handle, Write write) throws IOException {
     change(
         handle,
         (file, status) -> {

@@ -16,11 +16,10 @@ import java.util.Set;
  * those of its pages that were {@linkplain DiskPages copied} since their latest sync.
  */
 final class UnsyncedFile {
-  /** A file up to this size is copied before each write that follows a sync. */
-  private static final int SMALL_BYTES = 64 << 10;
 
   /**
-   * So much is copied before the first write, and before a truncation. The server waits meanwhile.
+   * So much is copied before the first write, before a mapping, and before a truncation. The server
+   * waits meanwhile.
    */
   private static final int COPY_BYTES_MAX = 16 << 20;
 
@@ -68,12 +67,17 @@ final class UnsyncedFile {
 
   void beforeMapping(Path file) throws IOException {
     isMapped = true;
-    beforeWrite(file);
+    long unused = copy(file, COPY_BYTES_MAX);
   }
 
-  void beforeWrite(Path file) throws IOException {
-    if (isBeforeFirstWrite || syncedBytes <= SMALL_BYTES) {
+  /** The first write copies more than its own range, since later ones may pass unseen. */
+  void beforeWrite(Path file, long from, long bytes) throws IOException {
+    if (isBeforeFirstWrite) {
       long unused = copy(file, COPY_BYTES_MAX);
+    }
+    if (from < syncedBytes) {
+      pages.copyRange(file, from, Math.min(from + bytes, syncedBytes));
+      forgetSynchronousWrites();
     }
     isBeforeFirstWrite = false;
     sizeBeforeTruncation = OptionalLong.empty();
@@ -82,8 +86,13 @@ final class UnsyncedFile {
   /** See {@link DiskPages#copy}. */
   long copy(Path file, long budget) throws IOException {
     long left = pages.copy(file, syncedBytes, budget);
-    synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
+    forgetSynchronousWrites();
     return left;
+  }
+
+  /** A copy may be from before a synchronous write that is under way. */
+  private void forgetSynchronousWrites() {
+    synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
   }
 
   void preallocate() {
@@ -119,7 +128,7 @@ final class UnsyncedFile {
   }
 
   /** Returns the position up to which a synchronous write may reach. */
-  long beginSynchronousWrite(UnsyncedData.SynchronousWrite write, long from) {
+  long beginSynchronousWrite(UnsyncedData.Write write, long from) {
 
     // Two threads that append 10 bytes each may both see the size 0, and one of them then writes up
     // to 20.
@@ -147,7 +156,7 @@ final class UnsyncedFile {
     length = 0;
     isBeforeFirstWrite = true;
     if (isMapped) {
-      beforeWrite(file);
+      beforeMapping(file);
     }
   }
 

@@ -52,6 +52,7 @@ class PowerLossOfCallsTest {
           # A sync covers what it names.
           overwrite 'a', 0, 'x' | {a=o*8192}
           overwrite 'a', 4096, 'x'; overwrite_dsync 'a', 0, 'y' | {a=y o*8191}
+          append 'a', 'p' x 99999; fsync 'a'; overwrite 'a', 90000, 'x' | {a=o*8192 p*99999}
           append_dsync 'a', 'x'; append 'a', 'y' | {a=o*8192 x}
           store mapping('a'), 'x' | {a=o*8192}
           my $m = mapping 'a'; store $m, 'x'; store $m + 4096, 'y'; msync $m + 4096, 1 | {a=o*4096 y o*4095}

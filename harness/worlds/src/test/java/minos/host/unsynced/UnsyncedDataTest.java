@@ -247,8 +247,8 @@ class UnsyncedDataTest {
   void keeps_synchronous_appends_of_two_threads_that_both_saw_the_old_size() throws IOException {
     Trial trial = new Trial(root, PowerLossRule.LINUX);
     Path file = Files.createFile(trial.folder.resolve("a"));
-    trial.data.write(file, new UnsyncedData.SynchronousWrite(1, OptionalLong.empty(), 2, true));
-    trial.data.write(file, new UnsyncedData.SynchronousWrite(2, OptionalLong.empty(), 3, true));
+    trial.data.writeSynchronously(file, new UnsyncedData.Write(1, OptionalLong.empty(), 2, true));
+    trial.data.writeSynchronously(file, new UnsyncedData.Write(2, OptionalLong.empty(), 3, true));
     trial.data.copyFilesInUse(Instant.EPOCH);
     Files.writeString(file, "11222 plain");
     UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
