@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -20,6 +21,9 @@ import minos.time.WallClock;
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
   private static final int FALLOC_FL_KEEP_SIZE = 1;
+
+  /** By default, Linux looks every 5 s for data that has been dirty for 30 s. */
+  private static final Duration WRITE_BACK = Duration.ofSeconds(35);
 
   private final Path folder;
   private final UnsyncedData data;
@@ -194,6 +198,7 @@ final class WatchedData {
   PowerLoss lose(Optional<SplittableRandom> random) throws IOException {
     Optional<Spared> spared = blindness.isPresent() ? blindness : sparedFiles();
     keepUnseenChanges();
+    data.writeBack(WallClock.now().minus(WRITE_BACK));
     UnsyncedData.Loss taken = data.lose(random);
     if (spared.isEmpty() && isInDoubt && taken.bytes() == 0) {
       spared = Optional.of(Spared.UNREADABLE_CALLS);

@@ -2,8 +2,10 @@ package minos.host.unsynced;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import minos.time.WallClock;
 
 /**
  * Metadata as in ext4 and XFS, which keep all changes in one journal, in order. A power loss takes
@@ -13,9 +15,13 @@ import java.util.List;
 final class JournaledMetadata implements UnsyncedMetadata {
   private final List<MetadataChange> uncommitted = new ArrayList<>();
 
+  /** When each of them was made. */
+  private final List<Instant> times = new ArrayList<>();
+
   @Override
   public void add(MetadataChange change) throws IOException {
     uncommitted.add(change);
+    times.add(WallClock.now());
     commitFirst(uncommitted.size() - CHANGES_MAX);
   }
 
@@ -42,12 +48,18 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   @Override
+  public void commitUntil(Instant time) throws IOException {
+    commitFirst((int) times.stream().takeWhile(time::isAfter).count());
+  }
+
+  @Override
   public void syncAll() throws IOException {
     commitJournal();
   }
 
   private void commitFirst(int count) throws IOException {
     for (int done = 0; done < count; done++) {
+      times.removeFirst();
       uncommitted.removeFirst().discard();
     }
   }

@@ -252,6 +252,23 @@ public final class UnsyncedData {
     FileStatus.ofRegular(handle).ifPresent(files::sync);
   }
 
+  /**
+   * Makes durable what has not changed since a time, as Linux does by itself. POSIX does not
+   * promise that.
+   */
+  public void writeBack(Instant until) throws IOException {
+    if (rule == PowerLossRule.POSIX) {
+      return;
+    }
+    metadata.commitUntil(until);
+    dataFiles()
+        .forEach((name, status) ->
+            files
+                .find(status)
+                .filter(file -> !file.isMapped() && !hasChanged(name, until))
+                .ifPresent(file -> file.sync(status)));
+  }
+
   /** Makes everything durable as it is now. */
   public void syncAll() throws IOException {
     files.reset(dataFiles());

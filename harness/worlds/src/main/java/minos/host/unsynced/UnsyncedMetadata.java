@@ -2,6 +2,7 @@ package minos.host.unsynced;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import minos.cluster.PowerLossRule;
 
@@ -18,6 +19,9 @@ sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
 
   /** Called when a journaling file system would commit all changes so far. */
   void commitJournal() throws IOException;
+
+  /** Called when the kernel would have committed the changes up to a time by itself. */
+  default void commitUntil(Instant time) throws IOException {}
 
   void syncFolder(Path folder) throws IOException;
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A power loss of a plain process")
@@ -254,5 +255,18 @@ class UnsyncedDataTest {
     UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
 
     assertEquals("11222", Files.readString(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LINUX, 2999, true", "LINUX, 2000, false", "POSIX, 2999, false"})
+  void keeps_what_linux_would_have_written_back(PowerLossRule rule, int untilYear, boolean survives)
+      throws IOException {
+    Trial trial = new Trial(root, rule);
+    trial.data.create(trial.folder.resolve("a"));
+    Files.writeString(trial.folder.resolve("a"), "old");
+    trial.data.writeBack(Instant.parse(untilYear + "-01-01T00:00:00Z"));
+    UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
+
+    assertEquals(survives ? Optional.of("old") : Optional.empty(), trial.found("a"));
   }
 }
