@@ -64,9 +64,13 @@ public final class CrashReasonFinder {
               "(?m)^((?:free|malloc|realloc)\\(\\): .*|double free .*|\\*{3} .* \\*{3}:"
                   + " terminated)"));
 
-  /** As in ZooKeeper's {@code ERROR Exiting JVM with code 1}, which follows each of its crashes. */
-  private static final Predicate<String> FAREWELL =
-      Pattern.compile("(?i)\\b(exiting|shutting down|exit (status|code))\\b").asPredicate();
+  /**
+   * Lines that give no new reason, such as ZooKeeper's {@code ERROR Exiting JVM with code 1} after
+   * each crash.
+   */
+  private static final Predicate<String> AFTERMATH =
+      Pattern.compile("\\b(DEBUG|INFO|WARN|(?i:exiting|shutting down|exit (status|code)))\\b")
+          .asPredicate();
 
   private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: (.*)");
 
@@ -113,7 +117,7 @@ public final class CrashReasonFinder {
                 shortened(reason(found.group(), found.group(1))),
                 found.group(),
                 text.substring(found.end())))
-        .filter(crash -> crash.rest().lines().noneMatch(REASON.and(FAREWELL.negate())));
+        .filter(crash -> crash.rest().lines().noneMatch(REASON.and(AFTERMATH.negate())));
   }
 
   /**

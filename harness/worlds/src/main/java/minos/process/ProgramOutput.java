@@ -73,7 +73,7 @@ public record ProgramOutput(Path folder) {
   private String end(String node, String stream, long from, int bytesMax) {
     try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
       long length = file.length();
-      byte[] last = new byte[(int) Math.clamp(length - from, 0, bytesMax)];
+      byte[] last = new byte[Math.clamp(length - from, 0, bytesMax)];
       file.seek(length - last.length);
       file.readFully(last);
       return new String(last, StandardCharsets.UTF_8);

@@ -115,7 +115,8 @@ class SignatureTest {
   @Test
   void is_not_that_of_a_last_line_that_only_announces_the_exit() {
     assertEquals(
-        ofCrash(sample("java")), ofCrash(sample("java") + "ERROR Exiting JVM with code 1\n"));
+        ofCrash(sample("java")),
+        ofCrash(sample("java") + "INFO no SASL (unknown error)\nERROR Exiting JVM with code 1\n"));
   }
 
   @Test
