@@ -31,8 +31,8 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * XFS commits only up to the latest change of this folder, so the sync of the wrong one does not
-   * help.
+   * XFS commits only up to the latest change of this folder or of a size, so the sync of the wrong
+   * one does not help.
    */
   @Override
   public void syncFolder(Path folder) throws IOException {
@@ -40,6 +40,7 @@ final class JournaledMetadata implements UnsyncedMetadata {
       MetadataChange change = uncommitted.get(at);
       // Before a rename of one of its parents, the folder had another path.
       if (change.folders().contains(folder)
+          || change.type() == MetadataChange.Type.SIZE
           || change.names().stream().anyMatch(folder::startsWith)) {
         commitFirst(at + 1);
         return;

@@ -96,7 +96,7 @@ public final class UnsyncedData {
   public void link(Path from, Path to) throws IOException {
     if (isInside(to) && !NameChanges.exists(to)) {
       files.replacing(to);
-      crossBorder(from, to);
+      followFile(from, to);
       metadata.add(names.ofFiles(List.of(to)));
     }
   }
@@ -116,7 +116,7 @@ public final class UnsyncedData {
       return true;
     }
     files.replacing(to);
-    crossBorder(from, to);
+    followFile(from, to);
     if (!NameChanges.isFolder(from) && !NameChanges.isFolder(to)) {
       MetadataChange change = names.ofFiles(Stream.of(from, to).filter(this::isInside).toList());
       metadata.add(change);
@@ -130,8 +130,10 @@ public final class UnsyncedData {
     return false;
   }
 
-  /** Outside the data folder, only syncs are seen. */
-  private void crossBorder(Path from, Path to) throws IOException {
+  private void followFile(Path from, Path to) throws IOException {
+    FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::rename);
+    // Outside the data folder, only syncs are seen.
+
     if (!isInside(from)) {
       FileStatus.below(from).values().forEach(files::movingIn);
     } else if (!isInside(to)) {
@@ -162,7 +164,7 @@ public final class UnsyncedData {
     change(
         handle,
         (file, status) -> {
-          if (size >= 0 && size != status.size()) {
+          if (size >= 0 && (size != status.size() || size > file.sizeOnDisk())) {
             Optional<MetadataChange> change = file.resize(name, handle, status, size);
             if (change.isPresent()) {
               metadata.add(change.get());

@@ -95,6 +95,15 @@ final class UnsyncedFile {
     synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
   }
 
+  long sizeOnDisk() {
+    return Math.max(syncedBytes, length);
+  }
+
+  /** XFS commits a new name with any sync of the file. */
+  void rename() {
+    hasNewMetadata = true;
+  }
+
   void preallocate() {
     isPreallocated = true;
   }

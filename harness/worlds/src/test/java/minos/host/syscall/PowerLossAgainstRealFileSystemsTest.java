@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import minos.cluster.PowerLossRule;
 import org.junit.jupiter.api.DisplayName;
@@ -67,7 +68,9 @@ class PowerLossAgainstRealFileSystemsTest {
         Map<String, String> left = modelled(calls, Optional.empty());
         Map<String, String> onExt4 = ext4.afterPowerLoss(script(calls));
         if (!left.equals(onExt4) && !left.equals(xfs.afterPowerLoss(script(calls)))) {
-          (canLeave(real, calls, left::equals) ? rarer : impossible)
+          (canLeave(real, calls, tree -> withoutPadding(tree).equals(withoutPadding(left)))
+                  ? rarer
+                  : impossible)
               .add(
                   "%nseed %d: %s%n  model %s%n  ext4  %s"
                       .formatted(seed, String.join("; ", calls), left, onExt4));
@@ -86,6 +89,13 @@ class PowerLossAgainstRealFileSystemsTest {
 
     assertEquals(List.of(), impossible);
     assertTrue(rarer.size() <= 2 + SEQUENCES / 10, rarer::toString);
+  }
+
+  /** ext4 may fill up the last page of a file with zeros, which the model does not. */
+  private static String withoutPadding(Map<String, String> tree) {
+    return Pattern.compile(" 0\\*(\\d+)(?=[,}])")
+        .matcher(tree.toString())
+        .replaceAll(zeros -> Integer.parseInt(zeros.group(1)) < 4096 ? "" : zeros.group());
   }
 
   private static String call(SplittableRandom random, char letter) {
