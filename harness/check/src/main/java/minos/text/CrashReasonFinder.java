@@ -33,6 +33,10 @@ public final class CrashReasonFinder {
           // Python: the line after the indented ones
           Pattern.compile(
               "(?m)^Traceback \\(most recent call last\\):\\n(?:[ \\t].*\\n|\\n){1,300}(\\S.*)"),
+          // The same, if another thread has logged a line amid it
+          Pattern.compile(
+              "(?m)^Traceback \\(most recent call"
+                  + " last\\):.*\\n(?:(?!Traceback).*\\n){1,100}?([\\w.]*(?:Error|Exception)\\b.*)"),
           // Java: before the first frame
           Pattern.compile(
               "(?m)^(?:Exception in thread \"[^\"]*\""

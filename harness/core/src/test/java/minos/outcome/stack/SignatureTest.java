@@ -87,6 +87,9 @@ class SignatureTest {
     assertEquals(
         ofCrash(sample("python")),
         ofCrash(sample("python").replace("    replay()", "    replay()INFO 40 writes\n")));
+    assertEquals(
+        ofCrash(sample("python")),
+        ofCrash(sample("python").replace("    replay()", "    INFO 40 writes\nreplay()")));
   }
 
   @Test

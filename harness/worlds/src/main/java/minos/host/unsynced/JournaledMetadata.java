@@ -31,21 +31,22 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * XFS commits only up to the latest change of this folder or of a size, so the sync of the wrong
-   * one does not help.
+   * XFS commits nothing for a folder without changes, so the sync of the wrong one does not help.
    */
   @Override
   public void syncFolder(Path folder) throws IOException {
-    for (int at = uncommitted.size() - 1; at >= 0; at--) {
-      MetadataChange change = uncommitted.get(at);
-      // Before a rename of one of its parents, the folder had another path.
-      if (change.folders().contains(folder)
-          || change.type() == MetadataChange.Type.SIZE
-          || change.names().stream().anyMatch(folder::startsWith)) {
-        commitFirst(at + 1);
-        return;
-      }
+    if (uncommitted.stream().anyMatch(change -> concerns(change, folder))) {
+      commitJournal();
     }
+  }
+
+  /**
+   * Before a rename of one of its parents, the folder had another path. A new size counts in doubt.
+   */
+  private static boolean concerns(MetadataChange change, Path folder) {
+    return change.folders().contains(folder)
+        || change.names().stream().anyMatch(folder::startsWith)
+        || change.type() == MetadataChange.Type.SIZE;
   }
 
   @Override

@@ -205,6 +205,8 @@ public final class UnsyncedData {
         (file, status) -> {
           if (from < Math.min(to, status.size())) {
             syncRange(file, status, from, Math.min(to, status.size()));
+          } else if (file.needsJournal(status, 0)) {
+            metadata.commitJournal();
           }
         });
   }

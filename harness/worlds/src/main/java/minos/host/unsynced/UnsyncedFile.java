@@ -207,6 +207,8 @@ final class UnsyncedFile {
       sizeBeforeTruncation = OptionalLong.of(status.size());
       pages.forget(size, Long.MAX_VALUE);
       synchronousWrites.values().removeIf(write -> write.to() <= status.size());
+    } else {
+      pages.forget(status.size(), size); // a partial last page is written back first
     }
     return change;
   }

@@ -7,9 +7,13 @@ use IO::Handle;
 my ($MMAP, $MSYNC, $READ, $FDATASYNC, $FALLOCATE, $SYNC_FILE_RANGE) = (9, 26, 0, 75, 285, 277);
 my ($O_DSYNC, $MS_SYNC, $READ_WRITE, $MAP_SHARED, $WRITE_AND_WAIT) = (0x1000, 4, 3, 1, 7);
 
+# Files stay open, since XFS writes a truncated one back when it is closed.
+my @files;
+
 sub with {
     my ($name, $flags, $action) = @_;
     sysopen(my $file, $name, $flags) or return;
+    push @files, $file;
     return $action->($file);
 }
 
