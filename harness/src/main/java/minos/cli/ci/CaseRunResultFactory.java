@@ -119,8 +119,11 @@ public final class CaseRunResultFactory {
           first.kind() == Finding.Kind.HANG
               ? "in " + String.join(", ", first.signature().frames())
               : "with " + first.signature().inWords();
+      // A suite may have several stores, whose failures are different findings.
+      String fingerprint =
+          CaseRunResult.Finding.fingerprintOf(first.fingerprint(), "", system(finished.info()));
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(words), first.fingerprint(), Optional.empty(), knownBug);
+          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug);
     }
     // All aggregate checks have this one name for what they find.
     anomaly =

@@ -58,29 +58,28 @@ class PowerLossAgainstRealFileSystemsTest {
         "needs root, loop devices, ext4 and XFS");
     List<String> impossible = new ArrayList<>();
     List<String> rarer = new ArrayList<>();
-    try (RealFileSystem ext4 = new RealFileSystem("ext4", root);
-        RealFileSystem xfs = new RealFileSystem("xfs", root)) {
-      List<RealFileSystem> real = List.of(ext4, xfs);
-      for (int seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES; seed++) {
-        SplittableRandom random = new SplittableRandom(seed);
-        List<String> calls =
-            IntStream.range(0, CALLS).mapToObj(at -> call(random, (char) ('A' + at))).toList();
-        Map<String, String> left = modelled(calls, Optional.empty());
-        Map<String, String> onExt4 = ext4.afterPowerLoss(script(calls));
-        if (!left.equals(onExt4) && !left.equals(xfs.afterPowerLoss(script(calls)))) {
-          (canLeave(real, calls, tree -> withoutPadding(tree).equals(withoutPadding(left)))
-                  ? rarer
-                  : impossible)
-              .add(
-                  "%nseed %d: %s%n  model %s%n  ext4  %s"
-                      .formatted(seed, String.join("; ", calls), left, onExt4));
-        }
-        Set<String> torn = modelled(calls, Optional.of(random)).keySet();
-        if (!torn.equals(onExt4.keySet())
-            && !canLeave(real, calls, tree -> tree.keySet().equals(torn))) {
-          impossible.add(
-              "%nseed %d, torn: %s%n  model %s".formatted(seed, String.join("; ", calls), torn));
-        }
+    RealFileSystem ext4 = new RealFileSystem("ext4", root);
+    RealFileSystem xfs = new RealFileSystem("xfs", root);
+    List<RealFileSystem> real = List.of(ext4, xfs);
+    for (int seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      List<String> calls =
+          IntStream.range(0, CALLS).mapToObj(at -> call(random, (char) ('A' + at))).toList();
+      Map<String, String> left = modelled(calls, Optional.empty());
+      Map<String, String> onExt4 = ext4.afterPowerLoss(script(calls));
+      if (!left.equals(onExt4) && !left.equals(xfs.afterPowerLoss(script(calls)))) {
+        (canLeave(real, calls, tree -> withoutPadding(tree).equals(withoutPadding(left)))
+                ? rarer
+                : impossible)
+            .add(
+                "%nseed %d: %s%n  model %s%n  ext4  %s"
+                    .formatted(seed, String.join("; ", calls), left, onExt4));
+      }
+      Set<String> torn = modelled(calls, Optional.of(random)).keySet();
+      if (!torn.equals(onExt4.keySet())
+          && !canLeave(real, calls, tree -> tree.keySet().equals(torn))) {
+        impossible.add(
+            "%nseed %d, torn: %s%n  model %s".formatted(seed, String.join("; ", calls), torn));
       }
     }
     System.out.printf(
