@@ -147,8 +147,9 @@ class FindingsRunTest {
   @Test
   @Tag("nightly")
   void does_not_blame_a_server_for_an_eintr_that_its_supervisor_has_caused() throws Exception {
+    // Long enough for a second fault: the first may come while the server is being restarted.
     try (MinosProcess run =
-        minos("run", "--program=" + describe("eintr"), "--faults=disk-slow", "--time=6s")) {
+        minos("run", "--program=" + describe("eintr"), "--faults=disk-slow", "--time=20s")) {
       assertEnds(run, 0);
       assertTrue(Files.readString(run.folder().resolve("minos.log")).contains("got EINTR"));
     }
