@@ -9,7 +9,7 @@ versions:
 bugs:
   - version: 3.4.23
     violation: watches miss changes, or are told of progress too early
-    shows: [that it had all changes up to revision, it has missed that change]
+    shows: [early progress notification, progress that goes back, a watch that misses a change, a watch that misses a deletion]
     fixed: 3.4.34
     report: https://github.com/etcd-io/etcd/issues/15220
     run: {workload: revisions, nodes: 3, faults: none, time: 8s, rate: 400}

@@ -30,19 +30,14 @@ record GalleryBug(
   /**
    * How a violation is recognized as this bug.
    *
-   * @param shows anomalies by which Minos reports it, or parts of its reasons
+   * @param shows the anomalies or findings by which Minos reports it
    * @param needs faults without which a violation is something else; empty if it needs none
    */
   record Symptoms(List<String> shows, List<String> needs) {
     boolean match(ObservedViolation found) {
-      // All aggregate checks call their violation a miscount; only its reasons tell which one it
-      // is.
-      boolean isNameless = Set.of("miscount").containsAll(found.anomalies());
       return hasNeededFault(found.faults())
-          && ((!found.anomalies().isEmpty() && shows.containsAll(found.anomalies()))
-              || (isNameless
-                  && found.reasons().stream()
-                      .anyMatch(reason -> shows.stream().anyMatch(reason::contains))));
+          && !found.anomalies().isEmpty()
+          && shows.containsAll(found.anomalies());
     }
 
     private boolean hasNeededFault(Set<String> injected) {

@@ -42,18 +42,9 @@ class GalleryBugTest {
   }
 
   @Test
-  void that_ends_servers_is_recognized_by_the_reason() {
-    assertTrue(BUG.explains(found("register", Set.of(), "partition")));
-    assertFalse(
-        BUG.explains(
-            new ObservedViolation(
-                "register", Set.of(), List.of("too few succeeded"), Set.of("partition"))));
-  }
-
-  @Test
-  void that_an_aggregate_check_finds_is_recognized_by_the_reason() {
-    assertTrue(BUG.explains(found("register", Set.of("miscount"), "partition")));
-    assertFalse(BUG.explains(found("register", Set.of("miscount", "lost write"), "partition")));
+  void is_not_recognized_by_words_in_a_reason() {
+    assertFalse(BUG.explains(found("register", Set.of(), "partition")));
+    assertFalse(BUG.explains(found("register", Set.of("miscount"), "partition")));
   }
 
   private static GalleryBug bug(Map<String, String> options, String needs) {

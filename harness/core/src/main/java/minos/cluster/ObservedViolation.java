@@ -7,7 +7,8 @@ import java.util.Set;
  * A violation that a run found, to be compared with the known bugs of the store.
  *
  * @param workload that clients performed
- * @param anomalies names of all contradictions in the history, such as {@code stale read}
+ * @param anomalies names of all contradictions in the history, such as {@code stale read}; without
+ *     any, those of the other findings
  * @param reasons for the verdict, as sentences
  * @param faults kinds of faults that took effect
  */

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.check.Verdicts;
 import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
@@ -97,7 +96,7 @@ final class CheckPhase {
         "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, ended.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    Optional<KnownBug> known = knownBug(verdict, outcome.history(), ended.faults());
+    Optional<KnownBug> known = knownBug(outcome, ended.faults());
     RunInfo info = known.map(ended.info()::withKnownBug).orElse(ended.info());
     if (known.isPresent()) {
       info.writeTo(folder);
@@ -110,18 +109,19 @@ final class CheckPhase {
    * The known bug of the store that explains the verdict; empty if the run is valid or found
    * something new.
    */
-  private Optional<KnownBug> knownBug(Verdict verdict, Verdict history, List<FaultRecord> faults) {
-    if (verdict.validity() == Validity.VALID) {
+  private Optional<KnownBug> knownBug(Outcome outcome, List<FaultRecord> faults) {
+    if (outcome.validity() == Validity.VALID) {
       return Optional.empty();
     }
-    Set<String> anomalies =
-        Verdicts.counterexamples(history).map(found -> found.certificate().rule()).collect(toSet());
+
     Set<String> injected =
         faults.stream().filter(FaultRecord::proven).map(it -> it.fault().label()).collect(toSet());
     String workload = request.test().clients().workload();
     return request
         .system()
-        .explain(new ObservedViolation(workload, anomalies, verdict.reasons(), injected));
+        .explain(
+            new ObservedViolation(
+                workload, outcome.anomalies(), outcome.verdict().reasons(), injected));
   }
 
   private Outcome withRepetition(Outcome outcome, History history) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.history.Operation;
 import minos.outcome.stack.Signature;
 
@@ -83,6 +84,16 @@ public record Outcome(
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(finding -> distinct.putIfAbsent(finding.signature(), finding));
     return List.copyOf(distinct.values());
+  }
+
+  /** The names of all contradictions in the history; without any, those of the other findings. */
+  public Set<String> anomalies() {
+    List<String> rules =
+        Verdicts.counterexamples(history).map(found -> found.certificate().rule()).toList();
+    return Set.copyOf(
+        rules.isEmpty()
+            ? distinctFindings().stream().map(it -> it.signature().reason()).toList()
+            : rules);
   }
 
   public List<Finding> foundBy(RunCheck check) {

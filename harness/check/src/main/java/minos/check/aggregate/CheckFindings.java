@@ -2,7 +2,9 @@ package minos.check.aggregate;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -20,6 +22,9 @@ import minos.history.Operation;
 
 /** The findings of one check: violations, open questions, and notes. */
 public final class CheckFindings {
+  /** The anomaly of checks that have no names for their violations. */
+  public static final String UNNAMED = "miscount";
+
   private final ObjectHistory part;
   private final boolean strict;
   private final List<Reason> wrong = new ArrayList<>();
@@ -27,7 +32,9 @@ public final class CheckFindings {
   private final List<Reason> notes = new ArrayList<>();
   private Optional<Reason> firstAllowed = Optional.empty();
   private int allowed;
-  private Optional<Counterexample> shown = Optional.empty();
+
+  /** The first of each anomaly. */
+  private final Map<String, Counterexample> shown = new LinkedHashMap<>();
 
   /** Creates the findings of a check without options. */
   public CheckFindings(ObjectHistory part) {
@@ -55,15 +62,20 @@ public final class CheckFindings {
    * @param refused the operation that cannot be right beside the others
    */
   public void wrong(Reason sentence, int refused, int... others) {
-    if (shown.isEmpty()) {
+    wrong(UNNAMED, sentence, refused, others);
+  }
+
+  /** The same, for a check that tells several anomalies apart. */
+  public void wrong(String anomaly, Reason sentence, int refused, int... others) {
+    if (!shown.containsKey(anomaly)) {
       List<Operation> core =
           IntStream.concat(IntStream.of(others), IntStream.of(refused))
               .sorted()
               .distinct()
               .mapToObj(part::operation)
               .toList();
-      Certificate told = new Certificate.Told("miscount", core, sentence, false);
-      shown = Optional.of(new Counterexample(part.operation(refused), List.of(), told));
+      Certificate told = new Certificate.Told(anomaly, core, sentence, false);
+      shown.put(anomaly, new Counterexample(part.operation(refused), List.of(), told));
     }
     wrong.add(sentence);
   }
@@ -105,7 +117,14 @@ public final class CheckFindings {
                 .formatted(allowed == 1 ? "" : " (%,d times)".formatted(allowed), first)));
     Validity validity =
         !wrong.isEmpty() ? Validity.INVALID : unsure.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
-    return new Verdict(validity, name, Reasons.of(reasons), List.of(), shown);
+    // Each further anomaly is a part, so that a known one cannot hide it.
+    List<Verdict> further =
+        shown.values().stream()
+            .skip(1)
+            .map(it -> new Verdict(Validity.INVALID, name, List.of(), List.of(), Optional.of(it)))
+            .toList();
+    return new Verdict(
+        validity, name, Reasons.of(reasons), further, shown.values().stream().findFirst());
   }
 
   /**
