@@ -108,6 +108,10 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /** Finds the faults with these names, as {@link #parse} does; no name means no faults. */
   public static List<NamedFaults> of(List<String> names, FaultSupport support) {
+    ExcludedFaults excluded = ExcludedFaults.in(names);
+    if (!excluded.groups().isEmpty()) {
+      return excluded.removeFrom(of(ExcludedFaults.others(names), support), support);
+    }
     if (names.equals(List.of(ALL))) {
       return families(support, FaultType::isSelectedWithFamily);
     }

@@ -2,6 +2,7 @@ package minos.run;
 
 import java.util.List;
 import java.util.Optional;
+import minos.fault.ExcludedFaults;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule;
@@ -42,7 +43,7 @@ public record FaultPlan(
         selected.script(),
         seed.child("nemesis"),
         tellsWhoLeads,
-        !selected.names().equals(List.of(NamedFaults.AVAILABLE)),
+        !ExcludedFaults.others(selected.names()).equals(List.of(NamedFaults.AVAILABLE)),
         selected.unscheduled(support));
   }
 }

@@ -109,7 +109,8 @@ public final class RunOptions {
           RunOption.of("faults", OptionType.TEXT, "LIST|available|all|none")
               .byDefault("partition,kill,pause")
               .storedIn(test -> test.faults().label())
-              .help("Faults to inject (default: {default}; available for a described store)."));
+              .help(
+                  "Faults to inject (default: {default}; available for a described store); available,-kill leaves a group out."));
 
   public static final RunOption<Duration> TIME =
       add(

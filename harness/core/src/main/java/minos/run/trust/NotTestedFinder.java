@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import minos.cluster.SystemCalls;
+import minos.fault.ExcludedFaults;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
 import minos.run.Coverage;
@@ -57,7 +58,8 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   }
 
   private UntestedFaults faults() {
-    return new UntestedFaults(support, plan.faults(), described());
+    return new UntestedFaults(
+        support, plan.faults(), ExcludedFaults.in(run.test().faults().names()), described());
   }
 
   private Stream<NotTested> ofDescription() {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.fault.BugClass;
 import minos.fault.CustomFaultType;
+import minos.fault.ExcludedFaults;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -21,7 +22,11 @@ import minos.untested.NotTested;
  *
  * @param described empty unless the user has described the store
  */
-record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedStore> described) {
+record UntestedFaults(
+    FaultSupport support,
+    FaultPlan asked,
+    ExcludedFaults excluded,
+    Optional<DescribedStore> described) {
   /** Those that the run cannot have, which is known before it begins. */
   Stream<NotTested> impossible() {
     List<Fault> planned = asked.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
@@ -61,6 +66,10 @@ record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedS
     return has(asked.kinds(), topic);
   }
 
+  private boolean isExcluded(FaultTopic topic) {
+    return excluded.contains(topic.types().getFirst());
+  }
+
   private static boolean has(List<NamedFaults> kinds, FaultTopic topic) {
     return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::has);
   }
@@ -72,7 +81,10 @@ record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedS
    */
   private NotTested rated(FaultTopic topic, NotTested entry, List<Fault> counted) {
     Fault.Family family = topic.family();
-    if (asked.needsEachKind() || described.isEmpty() || support.unpromised().contains(family)) {
+    if (asked.needsEachKind()
+        || isExcluded(topic)
+        || described.isEmpty()
+        || support.unpromised().contains(family)) {
       return entry;
     }
     boolean isDescribed =
@@ -85,6 +97,9 @@ record UntestedFaults(FaultSupport support, FaultPlan asked, Optional<DescribedS
   }
 
   private NotTested whyNotSelected(FaultTopic topic) {
+    if (isExcluded(topic)) {
+      return entry(topic, "left out by --faults or by a quarantine", "use --faults available");
+    }
     if (has(asked.unscheduled(), topic)) {
       return entry(topic, "the schedule has no place for it", "use another --fault-schedule");
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Capability;
+import minos.fault.ExcludedFaults;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -51,7 +52,9 @@ class UntestedFaultsTest {
             false,
             List.of());
 
-    UntestedFaults untested = new UntestedFaults(support, plan, Optional.of(new StoreWithLog()));
+    UntestedFaults untested =
+        new UntestedFaults(
+            support, plan, new ExcludedFaults(List.of()), Optional.of(new StoreWithLog()));
 
     assertEquals(canPass, untested.impossible().noneMatch(NotTested::isRequired));
   }

@@ -1,0 +1,62 @@
+package minos.fault;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The {@linkplain FaultGroups groups} that a selection leaves out, as in {@code available,-kill}.
+ * Stronger faults go with them, here also power losses.
+ */
+public record ExcludedFaults(List<String> groups) {
+  private static final String MARK = "-";
+
+  /**
+   * @param names as in {@code --faults}
+   */
+  public static ExcludedFaults in(List<String> names) {
+    return new ExcludedFaults(
+        names.stream()
+            .filter(name -> name.startsWith(MARK))
+            .map(name -> name.substring(1))
+            .toList());
+  }
+
+  /** The names that select faults. */
+  public static List<String> others(List<String> names) {
+    return names.stream().filter(name -> !name.startsWith(MARK)).toList();
+  }
+
+  /** Adds an exclusion to a value of {@code --faults}. */
+  public static String add(String faults, String group) {
+    return faults + "," + MARK + group;
+  }
+
+  public boolean contains(FaultType type) {
+    return !Collections.disjoint(groups, FaultGroups.withWeaker(FaultGroups.of(type)));
+  }
+
+  /**
+   * @throws IllegalArgumentException if a group is unknown, or no fault is left
+   */
+  List<NamedFaults> removeFrom(List<NamedFaults> kinds, FaultSupport support) {
+    List<String> known = support.types().stream().map(FaultGroups::of).distinct().toList();
+    for (String group : groups) {
+      if (!known.contains(group)) {
+        throw new IllegalArgumentException(
+            "cannot leave out '%s'; name one of %s".formatted(group, String.join(", ", known)));
+      }
+    }
+    List<NamedFaults> left =
+        kinds.stream()
+            .map(kind ->
+                new NamedFaults(
+                    kind.name(),
+                    kind.faults().stream().filter(fault -> !contains(fault.type())).toList()))
+            .filter(kind -> !kind.faults().isEmpty())
+            .toList();
+    if (left.isEmpty()) {
+      throw new IllegalArgumentException("no fault is left; select more, or use --faults none");
+    }
+    return left;
+  }
+}
