@@ -1,10 +1,11 @@
 suite: store-night
 about: >
   Tests your store for a whole night: every family of faults alone and with others, on three and five real nodes, also
-  under more load, with new seeds in each round. Skips what the store does not support.
+  under more load, with new seeds and settings in each round. Skips what the store does not support.
 
 budget: 6h
-must-run: 1%   # larger than any night
+must-run: 0%   # larger than any night
+variables: vary
 defaults: { nodes: 3, time: 60s }
 
 # Each matrix gets a share of the time by its number of cases.

@@ -81,6 +81,7 @@ class ArchitectureTest {
             "kubernetes",
             "process",
             "host",
+            "quarantine",
             "external",
             "run",
             "generate",
@@ -162,7 +163,22 @@ class ArchitectureTest {
 
   @ArchTest
   void a_suite_plans_and_counts_and_does_nothing_itself(JavaClasses code) {
-    only("suite").mayImport("run", "yaml", "check", "local", "schema", "text", "time").check(code);
+    only("quarantine").mayImport("yaml").check(code);
+    only("suite")
+        .mayImport(
+            "quarantine",
+            "results",
+            "hunt",
+            "fault",
+            "generate",
+            "run",
+            "yaml",
+            "check",
+            "local",
+            "schema",
+            "text",
+            "time")
+        .check(code);
     only("yaml").mayImport().check(code);
     noClasses()
         .that()

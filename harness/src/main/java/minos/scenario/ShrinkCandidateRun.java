@@ -1,4 +1,4 @@
-package minos.cli.shrink;
+package minos.scenario;
 
 import java.io.IOException;
 import java.util.List;
@@ -37,6 +37,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    *
    * @param pattern the recorded test, for all settings that are not in a schedule
    * @param wanted the finding that a run must have to count as failed
+   * @param keepsOnlyClass whether any symptom of its class will do
    * @param others receives the first run with each other finding, by the title of that
    */
   record Setting(
@@ -45,6 +46,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       SystemUnderTest system,
       TemporaryResultsFolder files,
       Finding wanted,
+      boolean keepsOnlyClass,
       Map<String, FinishedRun> others) {
     /** Also for the stored test: without its check of the nodes, a replay would not fail. */
     Test test(RunSchedule schedule) {
@@ -122,7 +124,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   private boolean isWanted(Finding found) {
     boolean repeatsOperations =
         schedule.load().isEmpty() && setting.wanted().check() == RunCheck.HISTORY;
-    return repeatsOperations ? found.check() == RunCheck.HISTORY : setting.wanted().matches(found);
+    return setting.wanted().matches(found)
+        || ((repeatsOperations || setting.keepsOnlyClass())
+            && found.symptomClass().equals(setting.wanted().symptomClass()));
   }
 
   /** The operations of the history that show a finding. */

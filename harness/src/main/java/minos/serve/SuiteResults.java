@@ -19,6 +19,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
+import minos.suite.finding.TrackedFinding;
 import minos.suite.report.SuiteJson;
 
 /**
@@ -35,7 +36,11 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
    * @param verdict empty if the run is not complete
    * @param groups the result of each group of cases that differ only in their seeds
    */
-  record SuiteRun(String started, String verdict, Map<String, GroupResult> groups) {}
+  record SuiteRun(
+      String started,
+      String verdict,
+      Map<String, GroupResult> groups,
+      List<TrackedFinding> findings) {}
 
   /**
    * The result of one group of cases in one run of a suite.
@@ -100,9 +105,9 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
       return run(SuiteJson.read(StoredJsonFormat.SUITE.file(), text));
     } catch (UnreadableJsonException e) {
       String reason = e.isVersionUnknown() ? "written by a newer version of Minos" : "damaged";
-      return new SuiteRun(started, reason, Map.of());
+      return new SuiteRun(started, reason, Map.of(), List.of());
     } catch (IllegalArgumentException | DateTimeException e) {
-      return new SuiteRun(started, "damaged", Map.of());
+      return new SuiteRun(started, "damaged", Map.of(), List.of());
     }
   }
 
@@ -113,7 +118,7 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
         .forEach(
             each -> groups.merge(group(each.testCase()), GroupResult.of(each), GroupResult::and));
     String verdict = report.complete() ? report.verdict().label() : "";
-    return new SuiteRun(report.started().toString(), verdict, groups);
+    return new SuiteRun(report.started().toString(), verdict, groups, report.tracked().findings());
   }
 
   /** The title of a group: {@code raft-kv register kill,pause x5 in sim 30s}. */

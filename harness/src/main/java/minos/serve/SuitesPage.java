@@ -1,5 +1,6 @@
 package minos.serve;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -7,10 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.report.html.markup.MarkupWriter;
 import minos.suite.CaseStatus;
+import minos.suite.finding.FindingHistory;
+import minos.suite.finding.Night;
+import minos.suite.finding.TrackedFinding;
+import minos.suite.report.FindingText;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 
-/** Shows each suite as a table: a row per group of cases, a column per run of the suite. */
+/** Shows each suite as tables: a row per finding or group of cases, a column per night. */
 final class SuitesPage {
   private static final int MINUTES = 16;
 
@@ -23,7 +28,14 @@ final class SuitesPage {
         .bySuite()
         .forEach((suite, each) -> {
           if (suite.contains(wanted)) {
-            grid(markup, suite, each);
+            markup.leaf("h2", suite);
+            each.stream()
+                .filter(run -> !run.verdict().isEmpty())
+                .findFirst()
+                .map(SuiteResults.SuiteRun::findings)
+                .filter(all -> !all.isEmpty())
+                .ifPresent(all -> findings(markup, all));
+            grid(markup, each);
           }
         });
     if (results.bySuite().isEmpty()) {
@@ -44,8 +56,48 @@ final class SuitesPage {
     return PageLayout.end(markup);
   }
 
-  private static void grid(MarkupWriter markup, String suite, List<SuiteResults.SuiteRun> runs) {
-    markup.leaf("h2", suite).open("div", "class", "wide").open("table", "class", "grid");
+  /** Their nights come from the folder of findings, so they include those of other machines. */
+  private static void findings(MarkupWriter markup, List<TrackedFinding> findings) {
+    List<Night> nights =
+        findings.stream()
+            .flatMap(it -> it.history().nights().stream())
+            .map(FindingHistory.Entry::night)
+            .distinct()
+            .sorted(Comparator.comparing(Night::started).reversed())
+            .toList();
+    markup.open("div", "class", "wide").open("table", "class", "grid");
+    markup.open("tr").leaf("th", "finding");
+    nights.forEach(night -> markup.leaf("th", night.date(), "title", night.commit().orElse("")));
+    markup.close();
+    for (TrackedFinding each : findings) {
+      markup
+          .open("tr")
+          .open("td")
+          .leaf("b", each.status().label())
+          .text(" " + each.fingerprint() + " " + each.key().inWords());
+      markup.empty("br").text(new FindingText(each).commits()).close();
+      for (Night night : nights) {
+        markup.open("td");
+        each.history().nights().stream()
+            .filter(it -> it.night().equals(night) && it.all().runs() > 0)
+            .map(FindingHistory.Entry::all)
+            .forEach(rate ->
+                markup.leaf(
+                    "span",
+                    rate.failed() + "/" + rate.runs(),
+                    "class",
+                    rate.failed() > 0 ? "s violation" : "s passed",
+                    "title",
+                    "failed in " + rate.inWords()));
+        markup.close();
+      }
+      markup.close();
+    }
+    markup.close().close();
+  }
+
+  private static void grid(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
+    markup.open("div", "class", "wide").open("table", "class", "grid");
     markup.open("tr");
     markup.leaf("th", "group");
     for (SuiteResults.SuiteRun run : runs) {

@@ -1,9 +1,11 @@
 package minos.suite;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.quarantine.Quarantine;
 
 /**
  * The result of a case.
@@ -34,19 +36,51 @@ public record CaseReport(
     if (one.ifAvailable() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
       return unavailable(one, last.reason());
     }
-    CaseStatus standing = status(one, last);
-    Optional<Quarantine> excuse =
-        quarantine.stream()
-            .filter(entry -> entry.matches(one) && !entry.isExpired(today))
-            .findFirst();
-    if (standing.isBad() && excuse.isPresent()) {
-      return new CaseReport(
-          one,
-          CaseStatus.QUARANTINED,
-          excuse.get().sentence() + "; result: " + reason(one, standing, attempts),
-          attempts);
+    if (one.replay().isPresent() && last.finding().isEmpty()) {
+      return replayWithoutFinding(one, attempts);
     }
-    return new CaseReport(one, standing, reason(one, standing, attempts), attempts);
+    CaseStatus standing = status(one, last);
+    CaseReport report = new CaseReport(one, standing, reason(one, standing, attempts), attempts);
+    return quarantineOf(one, quarantine, today).map(report::excusedBy).orElse(report);
+  }
+
+  /** The entry that covers any failure of a case. */
+  public static Optional<Quarantine> quarantineOf(
+      SuiteCase one, List<Quarantine> quarantine, LocalDate today) {
+    return quarantine.stream()
+        .filter(
+            entry -> entry.cases().filter(one::matchesName).isPresent() && !entry.isExpired(today))
+        .findFirst();
+  }
+
+  /** A replay that proves nothing leaves its finding open, but does not fail the suite. */
+  private static CaseReport replayWithoutFinding(SuiteCase one, List<CaseRunResult> attempts) {
+    return missed(attempts) > 0
+        ? new CaseReport(
+            one,
+            CaseStatus.PASSED,
+            "%d of %d runs were valid".formatted(missed(attempts), attempts.size()),
+            attempts)
+        : new CaseReport(
+            one,
+            CaseStatus.UNAVAILABLE,
+            one.group() + ": " + attempts.getLast().reason(),
+            attempts);
+  }
+
+  /** A copy that does not fail the suite. */
+  public CaseReport excusedBy(Quarantine entry) {
+    return status.isBad()
+        ? new CaseReport(
+            testCase, CaseStatus.QUARANTINED, entry.sentence() + "; result: " + reason, attempts)
+        : this;
+  }
+
+  /** A copy whose last attempt has another finding. */
+  public CaseReport with(CaseRunResult.Finding found) {
+    List<CaseRunResult> all = new ArrayList<>(attempts);
+    all.add(all.removeLast().with(found));
+    return new CaseReport(testCase, status, reason, List.copyOf(all));
   }
 
   public Optional<CaseRunResult> last() {

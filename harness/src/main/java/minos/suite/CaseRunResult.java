@@ -2,13 +2,13 @@ package minos.suite;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import minos.text.Sha256;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.TrackedFinding;
 import minos.untested.NotTested;
 
 /**
@@ -67,28 +67,34 @@ public record CaseRunResult(
    *
    * @param anomaly the kind of violation: {@code stale read}
    * @param circumstances its fault and the role of its node, in words; empty if unknown
-   * @param fingerprint of these two, and of the system and its version
+   * @param fingerprint of its {@link TrackedFinding}; in a single run, of its symptom
    * @param firstSeen start of the first earlier suite that found it; empty if none did
    * @param knownBug the known bug of the store that it is, in words; empty if it is not known
+   * @param sightings one for each symptom of the run; none in reports before version 0.5.0
    */
   public record Finding(
       String anomaly,
       String circumstances,
       String fingerprint,
       Optional<Instant> firstSeen,
-      Optional<String> knownBug) {
-    /**
-     * Eight hex digits by which the same violation is recognized in later suites.
-     *
-     * @param system with its version and planted flaws
-     */
-    public static String fingerprintOf(String anomaly, String circumstances, String system) {
-      return HexFormat.of()
-          .formatHex(Sha256.of(String.join("\n", anomaly, circumstances, system)), 0, 4);
+      Optional<String> knownBug,
+      List<Sighting> sightings) {
+
+    public Finding trackedAs(TrackedFinding tracked) {
+      Optional<Instant> first =
+          tracked.status().hasAppeared()
+              ? Optional.empty()
+              : Optional.of(tracked.span().first().started());
+      return new Finding(anomaly, circumstances, tracked.fingerprint(), first, knownBug, sightings);
     }
 
-    public Finding firstSeen(Instant earlier) {
-      return new Finding(anomaly, circumstances, fingerprint, Optional.of(earlier), knownBug);
+    /** Replaces the sighting with the same symptom. */
+    public Finding with(Sighting shrunk) {
+      List<Sighting> all =
+          sightings.stream()
+              .map(it -> it.symptom().equals(shrunk.symptom()) ? shrunk : it)
+              .toList();
+      return new Finding(anomaly, circumstances, fingerprint, firstSeen, knownBug, all);
     }
 
     /** Such as {@code lost write after kill, at the leader}. */
@@ -102,6 +108,7 @@ public record CaseRunResult(
    *
    * @param p99Micros latency of successful operations; empty if there was none
    * @param recoveryMillis by family of faults, the longest from the end of a fault to the next ok
+   * @param faultGroups of the faults that took effect
    */
   public record Figures(
       long ok,
@@ -109,8 +116,10 @@ public record CaseRunResult(
       long info,
       OptionalLong p99Micros,
       Faults faults,
-      Map<String, Long> recoveryMillis) {
-    static final Figures NONE = new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of());
+      Map<String, Long> recoveryMillis,
+      List<String> faultGroups) {
+    static final Figures NONE =
+        new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of(), List.of());
 
     public long ops() {
       return ok + fail + info;
@@ -149,6 +158,10 @@ public record CaseRunResult(
   /** The most important reason for the verdict. */
   public String reason() {
     return why.stream().findFirst().orElse(ending == Ending.VALID ? "no violation found" : "");
+  }
+
+  public List<Sighting> sightings() {
+    return finding.map(Finding::sightings).orElse(List.of());
   }
 
   public CaseRunResult with(Finding found) {

@@ -26,13 +26,16 @@ public record RequiredCases(double share, List<String> cases) {
   }
 
   /**
-   * Describes in sentences which required cases did not run; ignores unavailable ones.
+   * Describes in sentences which required cases did not run; ignores replays and unavailable ones.
    *
    * @param file of the suite, as it was named
    */
   List<String> shortfall(List<CaseReport> reports, String file) {
     List<CaseReport> asked =
-        reports.stream().filter(each -> each.status() != CaseStatus.UNAVAILABLE).toList();
+        reports.stream()
+            .filter(each ->
+                each.status() != CaseStatus.UNAVAILABLE && each.testCase().replay().isEmpty())
+            .toList();
     List<SuiteCase> left =
         asked.stream()
             .filter(each -> each.status() == CaseStatus.NOT_RUN)

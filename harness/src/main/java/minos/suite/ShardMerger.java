@@ -63,7 +63,8 @@ public final class ShardMerger {
         true,
         one.versions(),
         findings,
-        cases);
+        cases,
+        one.tracked());
   }
 
   private static SuiteShard shard(SuiteReport part) {

@@ -3,6 +3,7 @@ package minos.suite;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import minos.quarantine.Quarantine;
 
 /**
  * A suite as described by its file.
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param retries how often an unknown or failed case is retried; a failure of the store never is
  * @param tolerance how much worse than a baseline figures may be
  * @param seedsFromCommit whether the commit under test chooses the night
+ * @param drawsVariables whether cases draw the variables that a description marks with {@code vary}
  */
 public record Suite(
     String name,
@@ -24,7 +26,8 @@ public record Suite(
     int retries,
     Tolerance tolerance,
     List<Quarantine> quarantine,
-    boolean seedsFromCommit) {
+    boolean seedsFromCommit,
+    boolean drawsVariables) {
 
   /**
    * A copy for one night of a nightly suite, whose seeds no other night uses; night 0 keeps the
@@ -40,7 +43,8 @@ public record Suite(
         retries,
         tolerance,
         quarantine,
-        seedsFromCommit);
+        seedsFromCommit,
+        drawsVariables);
   }
 
   /**

@@ -3,8 +3,12 @@ package minos.suite;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import minos.generate.Seed;
 import minos.local.ShellText;
+import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.text.MinosCommandName;
 
@@ -20,6 +24,7 @@ import minos.text.MinosCommandName;
  * @param store the name of the store in reports: that in its file, or else that of the system
  * @param attempts number of runs of which at least one must find an expected violation; more than 1
  *     if a bug shows only in some runs
+ * @param replay empty for a case of the suite's file
  */
 public record SuiteCase(
     String suite,
@@ -29,7 +34,8 @@ public record SuiteCase(
     boolean ifAvailable,
     String where,
     String store,
-    int attempts) {
+    int attempts,
+    Optional<Replay> replay) {
   public static final String SYSTEM = "system";
   public static final String PROGRAM = "program";
   public static final String WORKLOAD = "workload";
@@ -37,6 +43,8 @@ public record SuiteCase(
   public static final String TIME = "time";
   public static final String SEED = "seed";
 
+  public static final String FAULTS = "faults";
+  static final String VAR = "var";
   static final String SWARM = "swarm";
   static final String SIMULATED = "sim";
 
@@ -55,6 +63,13 @@ public record SuiteCase(
     INVALID
   }
 
+  /**
+   * Marks the scenario of an earlier finding.
+   *
+   * @param isWeakened whether it has weaker faults, so that a failure would be another bug
+   */
+  public record Replay(String fingerprint, boolean isWeakened) {}
+
   /** Creates a case whose store has the name of its system. */
   public SuiteCase(
       String suite,
@@ -63,17 +78,67 @@ public record SuiteCase(
       Expectation expects,
       boolean ifAvailable,
       String where) {
-    this(suite, name, options, expects, ifAvailable, where, options.getOrDefault(SYSTEM, ""), 1);
+    this(
+        suite,
+        name,
+        options,
+        expects,
+        ifAvailable,
+        where,
+        options.getOrDefault(SYSTEM, ""),
+        1,
+        Optional.empty());
   }
 
   /** A copy with another name for the store. */
   public SuiteCase withStoreName(String named) {
-    return new SuiteCase(suite, name, options, expects, ifAvailable, where, named, attempts);
+    return new SuiteCase(
+        suite, name, options, expects, ifAvailable, where, named, attempts, replay);
+  }
+
+  public SuiteCase withReplay(Optional<Replay> other) {
+    return new SuiteCase(suite, name, options, expects, ifAvailable, where, store, attempts, other);
+  }
+
+  /** A copy with another value of an option; a name that was made of the options follows. */
+  public SuiteCase with(String option, String value) {
+    Map<String, String> others = new LinkedHashMap<>(options);
+    others.put(option, value);
+    String renamed = name.equals(SuitePlan.name(options)) ? SuitePlan.name(others) : name;
+    return new SuiteCase(
+        suite,
+        renamed,
+        CaseMatrix.seedLast(others),
+        expects,
+        ifAvailable,
+        where,
+        store,
+        attempts,
+        replay);
+  }
+
+  /** The values in its option {@code var}. */
+  public Map<String, String> variables() {
+    return option(VAR).isEmpty()
+        ? Map.of()
+        : RunDescription.EMPTY.withText(RunOptions.VAR, option(VAR)).get(RunOptions.VAR);
+  }
+
+  public SuiteCase withVariables(Map<String, String> values) {
+    return values.equals(variables()) ? this : with(VAR, RunOptions.VAR.print(values));
+  }
+
+  /** A copy in which its seed has drawn each of some variables, unless it has a value for it. */
+  public SuiteCase drawing(Map<String, List<String>> varied) {
+    Seed seed = new Seed(Long.parseLong(option(SEED)));
+    Map<String, String> values = new TreeMap<>(variables());
+    varied.forEach((variable, all) -> values.putIfAbsent(variable, seed.child(variable).pick(all)));
+    return withVariables(values);
   }
 
   /** A copy that may run several times until it finds its bug. */
   public SuiteCase withAttempts(int most) {
-    return new SuiteCase(suite, name, options, expects, ifAvailable, where, store, most);
+    return new SuiteCase(suite, name, options, expects, ifAvailable, where, store, most, replay);
   }
 
   /**
@@ -90,7 +155,8 @@ public record SuiteCase(
     long seed = Long.parseLong(option(SEED)) + missed * SEEDS_BETWEEN_ATTEMPTS;
     others.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
-    return new SuiteCase(suite, renamed, others, expects, ifAvailable, where, store, attempts);
+    return new SuiteCase(
+        suite, renamed, others, expects, ifAvailable, where, store, attempts, replay);
   }
 
   /**

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.suite.finding.FindingSummary;
+import minos.suite.finding.Night;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -30,7 +32,8 @@ public record SuiteReport(
     boolean complete,
     Map<String, String> versions,
     List<String> findings,
-    List<CaseReport> cases) {
+    List<CaseReport> cases,
+    FindingSummary tracked) {
   /**
    * What the user asked to run.
    *
@@ -94,7 +97,9 @@ public record SuiteReport(
         !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !findings.isEmpty()
-            || count(CaseStatus.PASSED) + count(CaseStatus.QUARANTINED) == 0;
+            || cases.stream()
+                .allMatch(
+                    each -> each.status().isLeftOut() || each.testCase().replay().isPresent());
     return doubtful ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
   }
 
@@ -103,13 +108,33 @@ public record SuiteReport(
    */
   public SuiteReport ended(
       Duration took, boolean whole, List<String> found, List<CaseReport> reports) {
-    return new SuiteReport(request, started, took, whole, versions, found, reports);
+    return new SuiteReport(request, started, took, whole, versions, found, reports, tracked);
   }
 
-  /** A copy with another budget, if one is given. */
+  /** A copy that goes on, with another budget if one is given. */
   public SuiteReport within(Optional<Duration> other) {
     return new SuiteReport(
-        request.within(other), started, wall, complete, versions, findings, cases);
+        request.within(other), started, wall, false, versions, findings, cases, tracked);
+  }
+
+  public SuiteReport with(List<CaseReport> others, FindingSummary summary) {
+    return new SuiteReport(request, started, wall, complete, versions, findings, others, summary);
+  }
+
+  public List<SuiteCase> replays() {
+    return cases.stream()
+        .map(CaseReport::testCase)
+        .filter(one -> one.replay().isPresent())
+        .toList();
+  }
+
+  public Night night() {
+    return new Night(started, tracked.commit());
+  }
+
+  /** The stores of its cases, sorted. */
+  public List<String> stores() {
+    return cases.stream().map(each -> each.testCase().store()).distinct().sorted().toList();
   }
 
   /**
@@ -135,24 +160,30 @@ public record SuiteReport(
         .toList();
   }
 
-  /**
-   * What no passed case has tested, by store, in a few lines each. A store without a passed case is
-   * left out, since nothing is claimed of it.
-   */
+  /** What quarantines hide and what no passed case has tested, by store, in a few lines each. */
   public Map<String, List<String>> notTested() {
     Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
     for (CaseReport each : cases) {
       each.last()
           .filter(last ->
-              last.ending() == CaseRunResult.Ending.VALID && each.status() == CaseStatus.PASSED)
+              last.ending() == CaseRunResult.Ending.VALID
+                  && each.status() == CaseStatus.PASSED
+                  && each.testCase().replay().isEmpty())
           .ifPresent(last ->
               byStore
                   .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
                   .add(last.notTested()));
     }
     Map<String, List<String>> lines = new TreeMap<>();
-    byStore.forEach((store, runs) ->
-        lines.put(store, NotTestedText.brief(NotTested.commonTo(runs), "suite.json")));
+    for (String store : stores()) {
+      List<NotTested> common = NotTested.commonTo(byStore.getOrDefault(store, List.of()));
+      lines.put(
+          store,
+          Stream.concat(
+                  tracked.notTested(store).stream(),
+                  NotTestedText.brief(common, "suite.json").stream())
+              .toList());
+    }
     lines.values().removeIf(List::isEmpty);
     return lines;
   }

@@ -10,11 +10,11 @@ import static minos.suite.SampleCases.report;
 import static minos.suite.SampleCases.simulated;
 import static minos.suite.SampleCases.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import minos.quarantine.Quarantine;
 import minos.suite.report.AttemptJson;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -33,7 +33,8 @@ class CaseStatusTest {
   private static final CaseReport BROKEN = report(ONE, attempt(ERROR, "no engine"));
   private static final LocalDate LAST_DAY = LocalDate.parse("2026-11-30");
   private static final Quarantine QUARANTINE =
-      new Quarantine("*.register kill*", "anna", "#7", LAST_DAY, "nightly.yaml:9");
+      new Quarantine(
+          new Quarantine.Cases("*.register kill*"), "anna", "#7", LAST_DAY, "nightly.yaml:9");
 
   @ParameterizedTest(name = "{0} that ends {1} stands as {2}")
   @CsvSource({
@@ -103,20 +104,6 @@ class CaseStatusTest {
 
     assertEquals(CaseStatus.PASSED, flaky.status());
     assertEquals("passed on attempt 2", flaky.reason());
-  }
-
-  @Test
-  void has_one_fingerprint_for_one_model_anomaly_system_and_version() {
-    String print = CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.4.23");
-
-    assertTrue(print.matches("[0-9a-f]{8}"), print);
-    assertEquals(
-        print, CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.4.23"));
-    assertTrue(
-        !print.equals(CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.5.0")));
-    assertTrue(
-        !print.equals(
-            CaseRunResult.Finding.fingerprintOf("register", "lost update", "etcd 3.4.23")));
   }
 
   @Test

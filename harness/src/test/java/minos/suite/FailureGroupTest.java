@@ -22,7 +22,12 @@ class FailureGroupTest {
         SampleCases.attempt(CaseRunResult.Ending.INVALID, "wrong")
             .with(
                 new CaseRunResult.Finding(
-                    "lost write", "after kill", fingerprint, Optional.empty(), Optional.empty())));
+                    "lost write",
+                    "after kill",
+                    fingerprint,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of())));
   }
 
   private static CaseReport unknown(String name) {

@@ -2,6 +2,7 @@ package minos.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.suite.report.SuiteJson;
@@ -27,7 +28,7 @@ class KnownBugCaseTest {
   private static final CaseRunResult KNOWN_BUG =
       UNKNOWN_BUG.with(
           new CaseRunResult.Finding(
-              "stale read", "", "1a2b3c4d", Optional.empty(), Optional.of("#1")));
+              "stale read", "", "1a2b3c4d", Optional.empty(), Optional.of("#1"), List.of()));
 
   @Test
   void passes_only_with_that_bug() {

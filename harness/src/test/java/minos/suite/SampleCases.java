@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.suite.finding.FindingSummary;
 
 /** Cases, attempts and reports for tests. */
 public final class SampleCases {
@@ -50,7 +51,7 @@ public final class SampleCases {
         ending == CaseRunResult.Ending.INVALID
             ? Optional.of(
                 new CaseRunResult.Finding(
-                    "stale read", "", "1a2b3c4d", Optional.empty(), Optional.empty()))
+                    "stale read", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of()))
             : Optional.empty(),
         Optional.empty(),
         new CaseRunResult.Times(NIGHT, Duration.ofMillis(1500), Duration.ofMillis(20)),
@@ -60,7 +61,8 @@ public final class SampleCases {
             2,
             OptionalLong.of(4200),
             new CaseRunResult.Faults(4, 4, 3),
-            Map.of("kill", 812L)),
+            Map.of("kill", 812L),
+            List.of("kill")),
         List.of());
   }
 
@@ -82,6 +84,7 @@ public final class SampleCases {
         true,
         Map.of("minos", "1.0"),
         List.of(),
-        List.of(cases));
+        List.of(cases),
+        FindingSummary.NONE);
   }
 }

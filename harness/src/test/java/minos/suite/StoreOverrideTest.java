@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +114,7 @@ class StoreOverrideTest {
         List.of(
             "suite.tiny-kv.register register, kill, 3 nodes, seed 7",
             "*.raft-kv.register kill x3 in process*[seed 7]")) {
-      assertTrue(new Quarantine(cases, "anna", "#1", LocalDate.MAX, "").matches(one));
+      assertTrue(one.matchesName(cases));
     }
   }
 

@@ -100,6 +100,7 @@ class SuitePlanTest {
                 1,
                 Suite.Tolerance.DEFAULT,
                 List.of(),
+                false,
                 false));
 
     assertEquals(canary, plan.cases().getFirst());
@@ -174,6 +175,7 @@ class SuitePlanTest {
         1,
         Suite.Tolerance.DEFAULT,
         List.of(),
+        false,
         false);
   }
 

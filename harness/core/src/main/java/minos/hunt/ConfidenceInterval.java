@@ -28,4 +28,12 @@ public record ConfidenceInterval(double low, double high) {
         successes == 0 ? 0 : (centre - half) / scale,
         successes == trials ? 1 : (centre + half) / scale);
   }
+
+  /**
+   * How many trials without a success leave at most this chance that the probability is still in
+   * the interval; {@link Long#MAX_VALUE} if the interval begins at 0.
+   */
+  public long missesToRuleOut(double doubt) {
+    return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(doubt) / Math.log(1 - low));
+  }
 }

@@ -79,9 +79,26 @@ public record Finding(
     return signature.fingerprint();
   }
 
+  /**
+   * What all runs with the same bug have in common: one missing fsync shows as a lost write, a
+   * stale read or a lost element, which are all a {@code missing write}.
+   */
+  public Signature symptomClass() {
+    return kind() == Kind.CONTRADICTION ? Symptoms.classOf(signature) : signature;
+  }
+
   /** Such as {@code crash 3f2a91c0: KeyError: N, in apply, recover}. */
   public String title() {
     return "%s %s: %s".formatted(kind().words(), fingerprint(), signature.inWords());
+  }
+
+  /** Its first reason; for one of several contradictions, the one about itself. */
+  public String sentence() {
+    return evidence
+        .counterexample()
+        .filter(any -> check == RunCheck.HISTORY)
+        .map(Counterexample::sentence)
+        .orElseGet(() -> reasons.getFirst().toString());
   }
 
   public Finding with(Signature other, Evidence shown) {

@@ -27,10 +27,36 @@ final class Symptoms {
   private static final Set<String> MISSED_WRITE =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
+  /**
+   * How a change that is lost or late shows. That depends on the workload, and on which operations
+   * happen to follow it.
+   */
+  private static final Set<String> SIGNS_OF_MISSING_WRITE =
+      Set.of(
+          "no order",
+          "lost update",
+          "lost element",
+          "lost additions",
+          "taken twice",
+          "an empty queue that was not",
+          "a lock held twice",
+          "a lock released that was free",
+          "a token that does not grow",
+          "failed check of ballast",
+          "failed check of replicas");
+
   /** A store that loses everything has a contradiction for each of thousands of keys. */
   private static final int EXAMINED_MAX = 50;
 
   private Symptoms() {}
+
+  /** See {@link Finding#symptomClass}. */
+  static Signature classOf(Signature symptom) {
+    return MISSED_WRITE.contains(symptom.reason())
+            || SIGNS_OF_MISSING_WRITE.contains(symptom.reason())
+        ? new Signature("missing write", List.of())
+        : symptom;
+  }
 
   /** That of the smallest contradiction comes first. */
   static List<Finding> findings(RunCheck check, Verdict verdict, List<Operation> operations) {

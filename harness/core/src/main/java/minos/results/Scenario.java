@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Deployment;
 import minos.cluster.PowerLossRule;
-import minos.fault.BuiltInFaultType;
+import minos.fault.FaultGroups;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.ScriptText;
 import minos.json.JsonTrees;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -27,6 +29,28 @@ public record Scenario(
     List<String> about, Test test, int failed, int runs, Optional<String> finding) {
   public static final String FILE = StoredJsonFormat.SCENARIO.file();
 
+  /** The chance that is left, at most, that a fix is confirmed although the bug is still there. */
+  public static final double DOUBT = 0.01;
+
+  /** Creates one that is described by its faults. */
+  public static Scenario of(Test test, int failed, int runs, Optional<String> finding) {
+    List<String> about =
+        test.faults().script().map(ScriptText::of).orElse(List.of("no fault is needed"));
+    return new Scenario(about, test, failed, runs, finding);
+  }
+
+  public Scenario with(Test other) {
+    return of(other, failed, runs, finding);
+  }
+
+  /** The {@linkplain FaultGroups groups} of its faults. */
+  public List<String> faultGroups() {
+    return FaultGroups.of(
+        test.faults().script().stream()
+            .flatMap(script -> script.entries().stream())
+            .map(FaultScript.Entry::fault));
+  }
+
   public String toJson() {
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     about.forEach(root.putArray("about")::add);
@@ -42,7 +66,10 @@ public record Scenario(
     return RunFolder.readJson(file, StoredJsonFormat.SCENARIO, Scenario::read);
   }
 
-  private static Optional<Scenario> read(JsonNode root) {
+  /**
+   * @throws IllegalArgumentException if it has a mistake
+   */
+  public static Optional<Scenario> read(JsonNode root) {
     int failed = root.path("failed").asInt();
     int runs = root.path("runs").asInt();
     if (failed < 0 || failed > runs) {
@@ -75,8 +102,7 @@ public record Scenario(
     boolean losesPower =
         test.faults().script().stream()
             .flatMap(script -> script.entries().stream())
-            .map(entry -> entry.fault().type())
-            .anyMatch(type -> type.losesPower() || type == BuiltInFaultType.POWER_LOSS_AT_CALL);
+            .anyMatch(entry -> FaultGroups.of(entry.fault().type()).equals(FaultGroups.POWER_LOSS));
     WorkloadSettings named = new WorkloadSettings(Map.of(PowerLossRule.SETTING, rule.label()));
     return losesPower && test.deployment().world().relaysMessages()
         ? test.with(test.clients().with(named.and(test.clients().settings())))

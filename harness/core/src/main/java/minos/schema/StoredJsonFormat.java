@@ -22,6 +22,8 @@ public enum StoredJsonFormat {
   SCENARIO("scenario.json", 1),
   COURSE("course.json", 1),
   SUITE("suite.json", 1),
+  FINDING("finding.json", 1),
+  NIGHTS("nights.json", 1),
   /** The output of {@code minos hunt --json FILE}. */
   HUNT("the result of a hunt", 1),
   /** A line of {@code minos check --json}. */

@@ -48,13 +48,15 @@ public final class RealTrials<R> implements Trials {
 
   /** Receives what happens. */
   public interface Listener {
+    Listener NONE = new Listener() {};
+
     /**
      * @param what was left or removed
      */
-    void ended(String what, RunSchedule schedule, ScheduleExecution.Ending<?> ending);
+    default void ended(String what, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
 
     /** Called about once a second if no run ends. */
-    void waiting(int active);
+    default void waiting(int active) {}
   }
 
   /** The smallest run that has failed, and how many of its repeats did. */

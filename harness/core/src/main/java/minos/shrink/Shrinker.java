@@ -42,6 +42,7 @@ public final class Shrinker {
   private final Listener progress;
   private RunSchedule current;
   private int seeds = 1;
+  private boolean hasMinimalGroups;
 
   /** Called after each successful reduction. */
   public interface Listener {
@@ -77,14 +78,32 @@ public final class Shrinker {
     while (!hasFailed && !trials.isOver()) {
       hasFailed = firstOf(trials.likelyCauses(), seeds).isPresent();
     }
+    if (!trials.areCheap()) {
+      faultGroups();
+    }
     for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= MORE_SEEDS) {
       RunSchedule before;
       do {
         before = current;
         round();
       } while (!current.equals(before) && !trials.isOver());
+      hasMinimalGroups |= !trials.isOver();
     }
     return current;
+  }
+
+  /** Whether there was time to see that it does not fail with fewer or weaker groups of faults. */
+  public boolean hasMinimalGroups() {
+    return hasMinimalGroups || current.faults().isEmpty();
+  }
+
+  /** Comes first where runs are costly, since these groups say what kind of bug it is. */
+  private void faultGroups() {
+    boolean isSmaller = true;
+    while (isSmaller) {
+      isSmaller = firstOf(WeakerFaults.ofGroups(current), seeds).isPresent();
+    }
+    hasMinimalGroups = !trials.isOver();
   }
 
   /** The number of runs so far. */

@@ -1,12 +1,15 @@
 package minos.shrink;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
+import minos.fault.FaultGroups;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.NodeChange;
@@ -16,7 +19,7 @@ import minos.fault.schedule.FaultScript;
  * Replaces faults by ones that do less. The weakest that still shows a bug tells its kind: a write
  * that a kill loses, too, lacks more than an fsync.
  */
-final class WeakerFaults {
+public final class WeakerFaults {
   /** The weakest replacement first. */
   private static final List<Replacement> ALL =
       List.of(
@@ -24,6 +27,9 @@ final class WeakerFaults {
           new Replacement(BuiltInFaultType.POWER_LOSS_TORN, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.CRASH_AT_CALL, BuiltInFaultType.KILL),
+          new Replacement(BuiltInFaultType.DISK_FLIP_LOG, BuiltInFaultType.KILL),
+          new Replacement(BuiltInFaultType.DISK_FLIP_SNAPSHOT, BuiltInFaultType.KILL),
+          new Replacement(BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.POWER_LOSS_TORN, BuiltInFaultType.POWER_LOSS),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.POWER_LOSS),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
@@ -57,6 +63,41 @@ final class WeakerFaults {
                     at.kind(), at.isAfter(), at.holdMillis(), CallPoint.Then.KILL, at.atStart()))
             : change);
     return new FaultValue.Changes(changes);
+  }
+
+  /** Replaces each fault that kills a server and does more, such as a power loss, by a kill. */
+  public static List<FaultScript.Entry> withKills(List<FaultScript.Entry> faults) {
+    List<FaultScript.Entry> weaker = new ArrayList<>(faults);
+    ALL.stream()
+        .filter(it -> it.weak() == BuiltInFaultType.KILL)
+        .forEach(it -> weaker.replaceAll(it::in));
+    return weaker;
+  }
+
+  /**
+   * The schedule with fewer or weaker {@linkplain FaultGroups groups of faults}, the fewest first.
+   */
+  static List<Reduction> ofGroups(RunSchedule schedule) {
+    List<FaultScript.Entry> all = schedule.faults();
+    List<String> groups = groups(all);
+    Map<List<FaultScript.Entry>, String> smaller = new LinkedHashMap<>();
+    groups.forEach(group -> smaller.put(select(all, group::equals), "only " + group));
+    groups.forEach(
+        group -> smaller.putIfAbsent(select(all, other -> !other.equals(group)), "no " + group));
+    smaller.putIfAbsent(withKills(all), "plain kills");
+    return smaller.entrySet().stream()
+        .filter(each -> !groups(each.getKey()).equals(groups))
+        .map(each -> new Reduction(each.getValue(), schedule.withFaults(each.getKey())))
+        .toList();
+  }
+
+  private static List<String> groups(List<FaultScript.Entry> faults) {
+    return FaultGroups.of(faults.stream().map(FaultScript.Entry::fault));
+  }
+
+  private static List<FaultScript.Entry> select(
+      List<FaultScript.Entry> faults, Predicate<String> group) {
+    return faults.stream().filter(it -> group.test(FaultGroups.of(it.fault().type()))).toList();
   }
 
   /** The schedule once for each replacement that changes it. */

@@ -162,7 +162,7 @@ class RealTrialsTest {
   }
 
   @Test
-  void keeps_the_fault_nearest_to_the_contradiction_and_tries_no_fault_last() {
+  void keeps_the_fault_nearest_to_the_contradiction_and_runs_without_faults_only_once() {
     RunSchedule dense = WHOLE.withFaults(List.of(kill("n3", 0), kill("n1", 4), kill("n2", 8)));
     List<Integer> sizes = Collections.synchronizedList(new ArrayList<>());
     Predicate<RunSchedule> anyKill =
@@ -176,7 +176,7 @@ class RealTrialsTest {
             .schedule();
 
     assertTrue(least.faults().size() == 1 && kills(least, "n2"), least::toString);
-    assertTrue(sizes.indexOf(0) > sizes.indexOf(1), sizes::toString);
+    assertEquals(1, Collections.frequency(sizes, 0), sizes::toString);
   }
 
   @Test

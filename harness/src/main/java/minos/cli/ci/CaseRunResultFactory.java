@@ -3,6 +3,7 @@ package minos.cli.ci;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,8 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import minos.check.Validity;
+import minos.check.aggregate.CheckFindings;
 import minos.check.knossos.SecondOpinion;
 import minos.cluster.KnownBug;
+import minos.fault.FaultGroups;
 import minos.fault.FaultRecord;
 import minos.fault.FaultUnavailableException;
 import minos.outcome.Finding;
@@ -24,12 +27,11 @@ import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.Percentiles;
-import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
-import minos.results.RunInfo;
-import minos.run.Test;
 import minos.suite.CaseRunResult;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.Symptom;
 import minos.time.WallClock;
 
 /** Converts the outcome of a run to the result that a suite records for its case. */
@@ -41,7 +43,7 @@ public final class CaseRunResultFactory {
    * @param wallNanos real time from start to verdict
    */
   public static CaseRunResult of(
-      FinishedRun finished, RunReport report, Path results, long wallNanos) {
+      FinishedRun finished, String store, RunReport report, Path results, long wallNanos) {
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().failure();
     return new CaseRunResult(
@@ -54,12 +56,12 @@ public final class CaseRunResultFactory {
         Optional.of(finished.info().repeatCommand(report.folder())),
         Optional.of(relative(results, finished.folder().path())),
         validity == Validity.INVALID || failure.filter(it -> isCertain(it, finished)).isPresent()
-            ? Optional.of(finding(finished, report, failure))
+            ? Optional.of(finding(finished, store, report, failure))
             : Optional.empty(),
         SecondOpinion.in(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
-        figures(report, faults(finished.faults())),
+        figures(report, finished.faults()),
         finished.coverage().notTested());
   }
 
@@ -102,8 +104,10 @@ public final class CaseRunResultFactory {
   }
 
   private static CaseRunResult.Finding finding(
-      FinishedRun finished, RunReport report, Optional<StoreFailure> failure) {
+      FinishedRun finished, String store, RunReport report, Optional<StoreFailure> failure) {
     Finding first = finished.outcome().distinctFindings().getFirst();
+    List<Sighting> sightings = sightings(finished, store);
+    String fingerprint = Symptom.of(first, store, workload(finished)).signature().fingerprint();
     Optional<String> knownBug = finished.info().knownBug().map(KnownBug::toString);
     String anomaly =
         failure
@@ -119,17 +123,12 @@ public final class CaseRunResultFactory {
           first.kind() == Finding.Kind.HANG
               ? "in " + String.join(", ", first.signature().frames())
               : "with " + first.signature().inWords();
-      // A suite may have several stores, whose failures are different findings.
-      String fingerprint =
-          CaseRunResult.Finding.fingerprintOf(first.fingerprint(), "", system(finished.info()));
+
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug);
+          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug, sightings);
     }
-    // All aggregate checks have this one name for what they find.
     anomaly =
-        anomaly.equals("miscount")
-            ? "miscount in " + finished.info().test().clients().workload()
-            : anomaly;
+        anomaly.equals(CheckFindings.UNNAMED) ? anomaly + " in " + workload(finished) : anomaly;
     String circumstances =
         report
             .contradiction()
@@ -138,21 +137,51 @@ public final class CaseRunResultFactory {
                     found, report.faultPeriods(), report.surroundings().nodeActivity().nodes()))
             .orElse("");
     return new CaseRunResult.Finding(
-        anomaly,
-        circumstances,
-        CaseRunResult.Finding.fingerprintOf(anomaly, circumstances, system(finished.info())),
-        Optional.empty(),
-        knownBug);
+        anomaly, circumstances, fingerprint, Optional.empty(), knownBug, sightings);
   }
 
-  /** The name of the system with its program, its version and its flaws. */
-  private static String system(RunInfo info) {
-    Test test = info.test();
-    return "%s %s %s"
-        .formatted(
-            VerdictLine.tested(test.deployment()),
-            info.cluster().getOrDefault("version", ""),
-            String.join(",", test.deployment().flaws()));
+  private static String workload(FinishedRun finished) {
+    return finished.info().test().clients().workload();
+  }
+
+  private static List<Sighting> sightings(FinishedRun finished, String store) {
+    Map<Symptom, Sighting> sightings = new LinkedHashMap<>();
+    for (Finding found : finished.outcome().distinctFindings()) {
+      if (found.isViolation()
+          || StoreFailure.foundBy(found.check()).map(it -> isCertain(it, finished)).orElse(true)) {
+        Symptom symptom = Symptom.of(found, store, workload(finished));
+        sightings.putIfAbsent(
+            symptom,
+            new Sighting(
+                symptom,
+                found.sentence(),
+                faultGroups(finished.faults(), seenNanos(found)),
+                false,
+                Optional.empty()));
+      }
+    }
+    return List.copyOf(sightings.values());
+  }
+
+  /** Later faults cannot have caused it. */
+  private static long seenNanos(Finding found) {
+    return found
+        .evidence()
+        .counterexample()
+        .filter(any -> found.check() == RunCheck.HISTORY)
+        .stream()
+        .flatMap(it -> it.core().stream())
+        .mapToLong(it -> it.completion().orElse(it.invocation()).time())
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private static List<String> faultGroups(List<FaultRecord> faults, long untilNanos) {
+    return FaultGroups.of(
+        faults.stream()
+            .filter(
+                it -> it.appliedNanos() != null && !it.hitNobody() && it.askedNanos() <= untilNanos)
+            .map(FaultRecord::fault));
   }
 
   private static CaseRunResult.Faults faults(List<FaultRecord> records) {
@@ -163,7 +192,7 @@ public final class CaseRunResultFactory {
         hits.stream().filter(FaultRecord::healed).count());
   }
 
-  private static CaseRunResult.Figures figures(RunReport report, CaseRunResult.Faults faults) {
+  private static CaseRunResult.Figures figures(RunReport report, List<FaultRecord> faults) {
     Map<String, Long> recovery = new TreeMap<>();
     for (FaultPeriod band : report.faultPeriods()) {
       report
@@ -178,8 +207,9 @@ public final class CaseRunResultFactory {
         report.statistics().fail(),
         report.statistics().info(),
         all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000),
-        faults,
-        recovery);
+        faults(faults),
+        recovery,
+        faultGroups(faults, Long.MAX_VALUE));
   }
 
   /**

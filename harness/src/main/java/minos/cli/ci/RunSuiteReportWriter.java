@@ -19,6 +19,7 @@ import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import minos.suite.SuiteReport;
+import minos.suite.finding.FindingSummary;
 import minos.time.WallClock;
 
 /**
@@ -64,7 +65,8 @@ public final class RunSuiteReportWriter {
         true,
         versions(),
         findings,
-        List.copyOf(cases));
+        List.copyOf(cases),
+        FindingSummary.NONE);
   }
 
   public static Map<String, String> versions() {

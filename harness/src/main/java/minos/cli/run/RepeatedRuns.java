@@ -100,7 +100,8 @@ public final class RepeatedRuns {
         validity,
         finished.history().operations().size(),
         nanos,
-        CaseRunResultFactory.of(finished, report, first.results(), nanos),
+        CaseRunResultFactory.of(
+            finished, first.system().storeName(), report, first.results(), nanos),
         validity == Validity.VALID ? Optional.empty() : Optional.of(report));
   }
 }

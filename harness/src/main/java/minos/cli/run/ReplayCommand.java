@@ -43,6 +43,7 @@ import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.scenario.RecordedFailure;
 import minos.shrink.RunSchedule;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -245,8 +246,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private Test asRecorded(RecordedRun run) throws BadArguments {
     Test test = run.testAsFarAsRun();
     SystemUnderTest system = extensions.system(test.deployment());
-    RunSchedule schedule =
-        RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true).byRole(system);
+    RunSchedule schedule = RecordedFailure.schedule(run, system);
     Optional<FaultScript> scenario = schedule.script(false).filter(FaultScript::isScenario);
     if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();

@@ -225,7 +225,12 @@ public final class RunCommand implements Callable<Integer> {
       long wall = clock.nanos() - startNanos;
       reported.add(
           finished.info(),
-          CaseRunResultFactory.of(finished, RunReport.of(finished), results.folder(), wall));
+          CaseRunResultFactory.of(
+              finished,
+              request.system().storeName(),
+              RunReport.of(finished),
+              results.folder(),
+              wall));
       reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
     }
     return ExitCode.of(finished.outcome().validity());

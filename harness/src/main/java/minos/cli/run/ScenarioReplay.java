@@ -36,9 +36,6 @@ record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MIN = 10;
   private static final int RUNS_MAX = 100;
 
-  /** The chance that is left, at most, that all runs pass although the bug is still there. */
-  private static final double DOUBT = 0.01;
-
   /** Returns the exit code. */
   int run(RunRequest first, Optional<Integer> times) throws FileAccessException, ClusterFailed {
     int count = times.orElseGet(this::needed);
@@ -74,6 +71,12 @@ record ScenarioReplay(Console console, Scenario scenario) {
           .filter(found -> !found.isEmpty())
           .ifPresent(failures::add);
       notTested.add(result.attempt().notTested());
+      // The further runs could only have confirmed a fix.
+      if (times.isEmpty()
+          && verdicts.size() >= RUNS_MIN
+          && failures.stream().flatMap(List::stream).anyMatch(this::isRecorded)) {
+        runs.stop();
+      }
     });
     if (failures.isEmpty()) {
       NotTestedText.brief(NotTested.commonTo(notTested), "the report of a run")
@@ -82,8 +85,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     console.say(
         summary(failures.size(), Collections.frequency(verdicts, Validity.VALID), verdicts.size()));
     List<Finding> found = failures.stream().flatMap(List::stream).toList();
-    if (scenario.finding().isPresent()
-        && found.stream().map(Finding::fingerprint).noneMatch(scenario.finding().get()::equals)) {
+    if (found.stream().noneMatch(this::isRecorded)) {
       found.stream()
           .map(Finding::title)
           .distinct()
@@ -91,6 +93,13 @@ record ScenarioReplay(Console console, Scenario scenario) {
               title -> console.say("but it is not the recorded finding: " + Paint.harmless(title)));
     }
     return ExitCode.of(validity(verdicts, count));
+  }
+
+  private boolean isRecorded(Finding found) {
+    return scenario
+        .finding()
+        .map(it -> it.equals(found.fingerprint()) || it.equals(found.symptomClass().fingerprint()))
+        .orElse(true);
   }
 
   /**
@@ -110,7 +119,10 @@ record ScenarioReplay(Console console, Scenario scenario) {
     return lowestRate() == 0
         ? RUNS_MIN
         : Math.clamp(
-            (long) Math.ceil(Math.log(DOUBT) / Math.log(1 - lowestRate())), RUNS_MIN, RUNS_MAX);
+            ConfidenceInterval.of(scenario.failed(), scenario.runs())
+                .missesToRuleOut(Scenario.DOUBT),
+            RUNS_MIN,
+            RUNS_MAX);
   }
 
   String summary(int failed, int valid, int runs) {

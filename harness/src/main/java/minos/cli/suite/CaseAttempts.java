@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
+import minos.suite.triage.FindingMatcher;
 
 /** The attempts of each case, by the index of the case. */
 final class CaseAttempts {
@@ -20,6 +21,7 @@ final class CaseAttempts {
 
   void attempted(int index, CaseRunResult attempt) {
     attempts.computeIfAbsent(index, none -> new ArrayList<>()).add(attempt);
+    rules.matcher().add(rules.cases().get(index), attempt);
   }
 
   /** The cases with at least one attempt. */
@@ -43,6 +45,9 @@ final class CaseAttempts {
     SuiteCase one = rules.cases().get(index);
     boolean hasBug = one.expects() == SuiteCase.Expectation.INVALID;
     CaseRunResult last = attempts(index).getLast();
+    if (one.replay().isPresent()) {
+      return shouldReplayAgain(one, attempts(index));
+    }
     boolean isRetryLeft = !one.isSimulated() && attempts(index).size() <= rules.suite().retries();
     return switch (last.ending()) {
       case INVALID -> false;
@@ -52,9 +57,26 @@ final class CaseAttempts {
     };
   }
 
+  /** Until its finding shows, or another that fails the suite, or enough runs have passed. */
+  private boolean shouldReplayAgain(SuiteCase one, List<CaseRunResult> runs) {
+    FindingMatcher matcher = rules.matcher();
+    int passed = CaseReport.missed(runs);
+    return !matcher.showsReplayedFinding(one, runs.getLast())
+        && runs.getLast().sightings().stream()
+            .allMatch(it -> matcher.quarantineOf(one, it).isPresent())
+        && passed < one.attempts()
+        && runs.size() - passed <= passed + rules.suite().retries();
+  }
+
+  /** The case with the seed of its next attempt. */
+  SuiteCase next(int index) {
+    SuiteCase one = rules.cases().get(index);
+    return one.afterMissed(
+        one.replay().isPresent() ? attempts(index).size() : CaseReport.missed(attempts(index)));
+  }
+
   /** The report of a case after its last attempt. */
   CaseReport outcome(int index) {
-    return CaseReport.of(
-        rules.cases().get(index), attempts(index), rules.suite().quarantine(), rules.today());
+    return rules.matcher().report(rules.cases().get(index), attempts(index));
   }
 }

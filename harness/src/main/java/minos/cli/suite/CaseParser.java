@@ -12,6 +12,8 @@ import minos.cluster.World;
 import minos.run.RunOption;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.store.DescribedStoreSystem;
+import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.suite.SuiteCase;
 
@@ -49,7 +51,7 @@ public final class CaseParser {
     return system;
   }
 
-  private SystemUnderTest system(SuiteCase one) throws BadArguments {
+  SystemUnderTest system(SuiteCase one) throws BadArguments {
     return system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM));
   }
 
@@ -57,6 +59,12 @@ public final class CaseParser {
   boolean lacksWorkload(SuiteCase one) throws BadArguments {
     String workload = one.option(RunOptions.WORKLOAD.name());
     return StoreWorkloads.isInstalled(workload) && system(one).refuses(workload).isPresent();
+  }
+
+  StoreDescription.ForSuites described(SuiteCase one) throws BadArguments {
+    return system(one) instanceof DescribedStoreSystem store
+        ? store.forSuites()
+        : StoreDescription.ForSuites.NONE;
   }
 
   /** Adds the name of the store to the case. */

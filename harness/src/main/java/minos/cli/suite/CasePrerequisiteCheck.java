@@ -24,7 +24,9 @@ final class CasePrerequisiteCheck {
 
   /** The reason in one line; empty if the case can run. */
   Optional<String> of(SuiteCase one) {
-    return tests.computeIfAbsent(one.classname() + " " + one.group(), test -> obstacle(one));
+    return tests.computeIfAbsent(
+        String.join(" ", one.classname(), one.group(), one.option(SuiteCase.FAULTS)),
+        test -> obstacle(one));
   }
 
   private Optional<String> obstacle(SuiteCase one) {

@@ -1,7 +1,6 @@
 package minos.cli.suite;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,13 +13,11 @@ import minos.cli.options.ResolvedRun;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.CallHits;
 import minos.cluster.World;
+import minos.fault.ExcludedFaults;
+import minos.generate.Seed;
 import minos.results.FileAccessException;
 import minos.run.RunOptions;
-import minos.suite.CaseReport;
-import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
-import minos.suite.SuiteReport;
-import org.jspecify.annotations.Nullable;
 
 /** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
 final class CaseRunFactory {
@@ -34,7 +31,6 @@ final class CaseRunFactory {
   private final Deque<String> free;
   private final Map<Integer, String> inUse = new HashMap<>();
   private final CasePrerequisiteCheck obstacles;
-  private @Nullable Map<String, Instant> earlier;
 
   /**
    * @param knossos shared by the cases that run in this process; empty if only Minos checks
@@ -96,31 +92,21 @@ final class CaseRunFactory {
     }
   }
 
-  /** Adds the time at which a violation was first seen. */
-  CaseRunResult withFirstSeen(CaseRunResult attempt) throws FileAccessException {
-    if (attempt.finding().isEmpty()) {
-      return attempt;
+  /**
+   * A copy of a case that lacks one group of faults of each trigger, as far as it has other faults.
+   * Its seed chooses the group, so that each is still tested without the others.
+   */
+  SuiteCase without(List<List<String>> triggers, SuiteCase one) {
+    if (one.option(SuiteCase.FAULTS).isEmpty() || one.expects() != SuiteCase.Expectation.VALID) {
+      return one;
     }
-    if (earlier == null) {
-      earlier = knownViolations();
+    SuiteCase behind = one;
+    for (List<String> groups : triggers) {
+      String group = new Seed(Long.parseLong(one.option(SuiteCase.SEED))).pick(groups);
+      SuiteCase fewer =
+          behind.with(SuiteCase.FAULTS, ExcludedFaults.add(behind.option(SuiteCase.FAULTS), group));
+      behind = obstacles.of(fewer).isEmpty() ? fewer : behind;
     }
-    CaseRunResult.Finding finding = attempt.finding().get();
-    Instant first = earlier.get(finding.fingerprint());
-    return first == null ? attempt : attempt.with(finding.firstSeen(first));
-  }
-
-  /** Maps the fingerprint of each known violation to the start of the first suite that found it. */
-  private Map<String, Instant> knownViolations() throws FileAccessException {
-    Map<String, Instant> seen = new HashMap<>();
-    for (SuiteFolder each : folder.others()) {
-      each.readIfPossible().ifPresent(report -> remember(report, seen));
-    }
-    return seen;
-  }
-
-  private static void remember(SuiteReport report, Map<String, Instant> seen) {
-    for (CaseReport one : report.cases()) {
-      one.finding().ifPresent(found -> seen.putIfAbsent(found.fingerprint(), report.started()));
-    }
+    return behind;
   }
 }

@@ -1,11 +1,14 @@
 package minos.cli.suite;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.local.LocalProgram;
+import minos.suite.SuiteCase;
+import minos.suite.SuitePlan;
 
 /**
  * The commit under test. It gives a gate other seeds for each change, but the same ones for all its
@@ -25,6 +28,13 @@ record CurrentCommit(String hash) {
   private static final Duration GIT_LIMIT = Duration.ofSeconds(5);
   private static final int DIGITS_OF_NIGHT = 5;
   private static final int DIGITS_SHOWN = 8;
+
+  /** The hash of the commit that has the program of a plan; without one, of the working folder. */
+  static Optional<String> of(SuitePlan plan) {
+    File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
+    Path folder = program.isFile() ? program.toPath().resolveSibling("") : Path.of("");
+    return find(System.getenv(), folder).map(CurrentCommit::hash);
+  }
 
   /** Empty outside a repository. */
   static Optional<CurrentCommit> find(Map<String, String> environment, Path folder) {

@@ -39,7 +39,14 @@ final class KubernetesJobOptions {
 
   /** Options for the command that submits the job. */
   private static final List<String> FOR_MERGING =
-      List.of(SUBMIT, "--results", "--junit-xml", "--report", "--markdown", "--json");
+      List.of(
+          SUBMIT,
+          FindingsOption.NAME,
+          "--results",
+          "--junit-xml",
+          "--report",
+          "--markdown",
+          "--json");
 
   @Option(
       names = EMIT,

@@ -25,6 +25,7 @@ import minos.time.RealTime;
 final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;
+  private final String store;
   private final boolean isSimulated;
   private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
@@ -33,6 +34,7 @@ final class LocalCaseRun implements CaseRun {
       ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos, CallHits hits)
       throws BadArguments {
     this.results = results;
+    this.store = resolved.system().storeName();
     World world = resolved.options().get(RunOptions.IN);
     this.isSimulated = world.hasVirtualTime();
     RunListener started =
@@ -63,7 +65,7 @@ final class LocalCaseRun implements CaseRun {
     try {
       FinishedRun finished = run.execute();
       RunReport report = CaseRunResultFactory.writeReport(finished);
-      return CaseRunResultFactory.of(finished, report, results, clock.nanos() - startNanos);
+      return CaseRunResultFactory.of(finished, store, report, results, clock.nanos() - startNanos);
     } catch (ClusterFailed | RuntimeException e) {
       return CaseRunResultFactory.of(e, clock.nanos() - startNanos);
     }

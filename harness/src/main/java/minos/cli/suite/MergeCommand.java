@@ -54,6 +54,8 @@ public final class MergeCommand implements Callable<Integer> {
               + " newest counts.")
   private List<Path> shards = List.of();
 
+  @Mixin private FindingsOption findings = new FindingsOption();
+
   @Mixin private CiReportOptions reports = new CiReportOptions();
 
   @Mixin private ResultsOption results = new ResultsOption();
@@ -62,11 +64,17 @@ public final class MergeCommand implements Callable<Integer> {
     this.console = console;
   }
 
-  MergeCommand(Console console, List<Path> shards, CiReportOptions reports, ResultsOption results) {
+  MergeCommand(
+      Console console,
+      List<Path> shards,
+      CiReportOptions reports,
+      ResultsOption results,
+      FindingsOption findings) {
     this(console);
     this.shards = shards;
     this.reports = reports;
     this.results = results;
+    this.findings = findings;
   }
 
   @Override
@@ -79,12 +87,13 @@ public final class MergeCommand implements Callable<Integer> {
     }
     SuiteReport whole = ArgumentChecks.parsed("", () -> ShardMerger.merge(parts));
     results.prepare(console);
+    SuiteReport tracked = findings.folder(results.folder(), whole.request().suite()).add(whole);
     for (int i = 0; i < parts.size(); i++) {
       CiReportFolder report = new CiReportFolder(shards.get(i));
       copyRuns(report.exists() ? report.runs() : shards.get(i), parts.get(i));
     }
     return SuiteFolder.create(results.folder(), whole.request().suite(), whole.started())
-        .finish(whole, reports, results.folder(), console);
+        .finish(tracked, reports, results.folder(), console);
   }
 
   private static SuiteFolder newest(Path results) throws BadArguments, FileAccessException {

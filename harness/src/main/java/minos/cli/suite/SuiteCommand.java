@@ -3,8 +3,7 @@ package minos.cli.suite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +28,15 @@ import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.suite.CaseReport;
-import minos.suite.Quarantine;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import minos.suite.SuiteReport;
 import minos.suite.SuiteShard;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.FindingSummary;
 import minos.suite.report.AttemptJson;
-import minos.suite.report.BaselineComparison;
+import minos.suite.triage.FindingMatcher;
 import minos.time.Durations;
 import minos.time.WallClock;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  minos suite store-gate --program minos.yaml",
       "                                        your store before each merge: minutes",
-      "  minos suite store-night --program minos.yaml --night 20270131",
+      "  minos suite store-night --program minos.yaml --night 20270131 --findings found",
       "                                        your store, new seeds every night",
       "  minos suite my.yaml --list            show what it would run",
       "  minos suite my.yaml --shard 2/4       on the second of four machines"
@@ -151,6 +151,8 @@ public final class SuiteCommand implements Callable<Integer> {
               + " times that are worse by more than 'tolerance' in the suite file.")
   private @Nullable Path baseline;
 
+  @Mixin private FindingsOption findings = new FindingsOption();
+
   @Mixin private SecondOpinionOptions secondOpinion = new SecondOpinionOptions();
 
   @Mixin private CiReportOptions reports = new CiReportOptions();
@@ -189,7 +191,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     loaded.seeds().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.start()) {
-      return execute(loaded.suite(), plan, request(loaded, part), options, knossos);
+      return execute(loaded, plan, request(loaded, part), options, knossos);
     }
   }
 
@@ -201,7 +203,8 @@ public final class SuiteCommand implements Callable<Integer> {
               console,
               emit.submit(file, plan, spec.commandLine().getParseResult(), local, console),
               reports,
-              results)
+              results,
+              findings)
           .call();
     } finally {
       Folders.deleteTemporary(local);
@@ -246,7 +249,7 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private int execute(
-      Suite suite,
+      SuiteLoader.Loaded loaded,
       SuitePlan plan,
       SuiteReport.Request request,
       CaseParser options,
@@ -260,14 +263,28 @@ public final class SuiteCommand implements Callable<Integer> {
         resume
             ? SuiteFolder.unfinished(results.folder(), request, Optional.ofNullable(budget))
             : Optional.empty();
-    SuiteReport initialReport =
-        earlier.isPresent()
-            ? earlier.get().read().within(Optional.ofNullable(budget))
-            : beginning(request, plan);
+    FindingsFolder remembered = findings.folder(results.folder(), plan.suite());
+    FindingMemory memory = remembered.read();
+    Instant now = WallClock.now();
     SuiteFolder folder =
         earlier.isPresent()
             ? earlier.get()
-            : SuiteFolder.create(results.folder(), plan.suite(), initialReport.started());
+            : SuiteFolder.create(results.folder(), plan.suite(), now);
+    List<SuiteCase> cases = new ArrayList<>(plan.cases());
+    if (earlier.isPresent()) {
+      cases.addAll(folder.read().replays());
+    } else if (remembered.isNamed()) {
+      cases.addAll(
+          new ReplayCases(loaded.plan(), loaded.quarantine(), options, folder)
+              .of(memory, request.shard()));
+    }
+    SuiteReport initialReport =
+        (earlier.isPresent()
+                ? folder.read().within(Optional.ofNullable(budget))
+                : beginning(request, now))
+            .with(
+                cases.stream().map(one -> CaseReport.notRun(one, "not started yet")).toList(),
+                FindingSummary.of(CurrentCommit.of(loaded.plan()), loaded.quarantine()));
     CaseRunFactory runs =
         new CaseRunFactory(
             options,
@@ -280,36 +297,20 @@ public final class SuiteCommand implements Callable<Integer> {
       List<AttemptJson.Line> lines = folder.readAttempts();
       announce(initialReport, lines, earlier);
       folder.writeStart(initialReport);
-      SuiteRunner.Rules rules = rules(suite, plan, initialReport);
-
-      SuiteRunner run = new SuiteRunner(rules, runs, folder, new SuitePrinter(console));
-      run.resume(lines);
-      SuiteReport report = runToEnd(run, rules, initialReport, baselineReport);
-      return folder.finish(report, reports, results.folder(), console);
+      SuiteRunner.Rules rules = rules(loaded.suite(), initialReport, remembered.isNamed(), memory);
+      SuitePrinter printer = new SuitePrinter(console);
+      SuiteRunner runner = new SuiteRunner(rules, runs, folder, printer);
+      runner.resume(lines);
+      SuiteExecution night =
+          new SuiteExecution(
+              rules,
+              runner,
+              new SuiteShrinker(rules, options, results.folder(), printer),
+              remembered);
+      InterruptHandlers.stopSeries(console, night::interrupt, runner::abandon);
+      return folder.finish(
+          night.run(initialReport, baselineReport), reports, results.folder(), console);
     });
-  }
-
-  /**
-   * Runs the cases, and adds the findings that belong to no single one.
-   *
-   * @param baselineReport the baseline
-   */
-  private SuiteReport runToEnd(
-      SuiteRunner run,
-      SuiteRunner.Rules rules,
-      SuiteReport initialReport,
-      Optional<SuiteReport> baselineReport)
-      throws BadArguments, FileAccessException {
-    InterruptHandlers.stopSeries(console, run::interrupt, run::abandon);
-    List<CaseReport> cases = run.run();
-    List<String> findings = new ArrayList<>(expired(rules.suite().quarantine(), rules.today()));
-    SuiteReport report = initialReport.ended(run.elapsed(), !run.wasInterrupted(), findings, cases);
-    findings.addAll(report.shortfall());
-    if (baselineReport.isPresent()) {
-      findings.addAll(
-          BaselineComparison.worse(report, baselineReport.get(), rules.suite().tolerance()));
-    }
-    return report;
   }
 
   private static SuiteReport baseline(Path folder) throws BadArguments {
@@ -320,26 +321,29 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private static SuiteReport beginning(SuiteReport.Request request, SuitePlan plan) {
+  private static SuiteReport beginning(SuiteReport.Request request, Instant started) {
     return new SuiteReport(
         request,
-        WallClock.now(),
+        started,
         Duration.ZERO,
         false,
         RunSuiteReportWriter.versions(),
         List.of(),
-        plan.cases().stream().map(one -> CaseReport.notRun(one, "not started yet")).toList());
+        List.of(),
+        FindingSummary.NONE);
   }
 
-  private SuiteRunner.Rules rules(Suite suite, SuitePlan plan, SuiteReport initialReport) {
+  private SuiteRunner.Rules rules(
+      Suite suite, SuiteReport initialReport, boolean shrinks, FindingMemory memory) {
     return new SuiteRunner.Rules(
         suite,
-        plan.cases(),
+        initialReport.cases().stream().map(CaseReport::testCase).toList(),
         initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
         RealTimeCapacity.ofThisMachine(realTimeRuns()),
         failFast,
-        LocalDate.ofInstant(WallClock.now(), ZoneOffset.UTC));
+        shrinks,
+        new FindingMatcher(memory, initialReport));
   }
 
   private OptionalInt realTimeRuns() {
@@ -365,15 +369,5 @@ public final class SuiteCommand implements Callable<Integer> {
     } else if (resume) {
       console.say("no interrupted suite found; starting over");
     }
-  }
-
-  private static List<String> expired(List<Quarantine> quarantine, LocalDate today) {
-    return quarantine.stream()
-        .filter(entry -> entry.isExpired(today))
-        .map(entry ->
-            "The quarantine of '%s' expired on %s: %s must fix the failure (%s), or extend the quarantine in %s."
-                .formatted(
-                    entry.cases(), entry.expires(), entry.owner(), entry.reason(), entry.where()))
-        .toList();
   }
 }

@@ -68,16 +68,7 @@ record SuiteFolder(RunFolder folder) {
 
   /** The folders of all suites with this name, the oldest first. */
   static List<SuiteFolder> all(Path results, String suite) throws FileAccessException {
-    return in(results.resolve(SUITES).resolve(suite));
-  }
-
-  /** The folders of the other suites with the same name, the oldest first. */
-  List<SuiteFolder> others() throws FileAccessException {
-    return in(path().resolveSibling("")).stream().filter(each -> !each.equals(this)).toList();
-  }
-
-  private static List<SuiteFolder> in(Path suites) throws FileAccessException {
-    return RunFolder.foldersIn(suites).stream()
+    return RunFolder.foldersIn(results.resolve(SUITES).resolve(suite)).stream()
         .filter(folder -> Files.exists(folder.resolve(SUITE_JSON)))
         .map(folder -> new SuiteFolder(new RunFolder(folder)))
         .toList();

@@ -2,18 +2,20 @@ package minos.cli.suite;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
 import minos.cluster.World;
+import minos.quarantine.Quarantine;
 import minos.results.FileAccessException;
 import minos.run.RunDescription;
 import minos.run.RunOption;
 import minos.run.RunOptions;
-import minos.suite.Quarantine;
 import minos.suite.StoreOverride;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
@@ -36,8 +38,14 @@ final class SuiteLoader {
    *
    * @param seeds where they come from, in one line; empty if they are those of the file or of the
    *     user
+   * @param quarantine of the file and of the descriptions
    */
-  record Loaded(String file, Suite suite, SuitePlan plan, Optional<String> seeds) {}
+  record Loaded(
+      String file,
+      Suite suite,
+      SuitePlan plan,
+      Optional<String> seeds,
+      List<Quarantine> quarantine) {}
 
   /**
    * @param named a file, or {@code smoke} for the shipped {@code smoke.yaml}
@@ -70,11 +78,13 @@ final class SuiteLoader {
               ? CurrentCommit.find(System.getenv(), Path.of(""))
               : Optional.empty();
       Suite tonight = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
+      SuitePlan chosen = withStoreNames(SuitePlan.of(tonight).withStore(choice), options);
       return new Loaded(
           source.file(),
           tonight,
-          withStoreNames(SuitePlan.of(tonight).withStore(choice), options),
-          commit.map(CurrentCommit::inWords));
+          suite.drawsVariables() ? withDrawnVariables(chosen, options) : chosen,
+          commit.map(CurrentCommit::inWords),
+          quarantine(suite, chosen, options));
     } catch (MalformedYamlException | SuitePlan.DuplicateCase e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -129,6 +139,24 @@ final class SuiteLoader {
     return new SuitePlan(plan.suite(), List.copyOf(cases));
   }
 
+  private static SuitePlan withDrawnVariables(SuitePlan plan, CaseParser options)
+      throws BadArguments {
+    List<SuiteCase> cases = new ArrayList<>();
+    for (SuiteCase one : plan.cases()) {
+      cases.add(one.drawing(options.described(one).varied()));
+    }
+    return new SuitePlan(plan.suite(), List.copyOf(cases));
+  }
+
+  private static List<Quarantine> quarantine(Suite suite, SuitePlan plan, CaseParser options)
+      throws BadArguments {
+    Set<Quarantine> all = new LinkedHashSet<>(suite.quarantine());
+    for (SuiteCase one : plan.cases()) {
+      all.addAll(options.described(one).quarantine());
+    }
+    return List.copyOf(all);
+  }
+
   private static void rejectUnmatchedPatterns(
       String file, Suite suite, SuitePlan ofFile, SuitePlan chosen) throws BadArguments {
     List<SuiteCase> cases =
@@ -141,10 +169,11 @@ final class SuiteLoader {
       }
     }
     for (Quarantine entry : suite.quarantine()) {
-      if (cases.stream().noneMatch(entry::matches)) {
+      if (entry.target() instanceof Quarantine.Cases(String pattern)
+          && cases.stream().noneMatch(one -> one.matchesName(pattern))) {
         throw new BadArguments(
             "%s: no case matches '%s'; write '<classname> <name>' as in junit.xml, with * for any text, or remove the entry"
-                .formatted(entry.where(), entry.cases()));
+                .formatted(entry.where(), pattern));
       }
     }
   }

@@ -2,7 +2,6 @@ package minos.cli.suite;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +14,9 @@ import minos.suite.CaseRunResult;
 import minos.suite.FailureGroup;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
+import minos.suite.finding.Symptom;
+import minos.suite.finding.TrackedFinding;
+import minos.suite.report.FindingText;
 
 /** Prints the progress and the result of a suite. */
 final class SuitePrinter {
@@ -30,14 +32,15 @@ final class SuitePrinter {
   }
 
   /**
-   * Prints the result of a case, unless it was simulated and passed: there are hundreds of those.
+   * Prints the result of a case, unless it is quarantined, or was simulated and passed: there are
+   * hundreds of those.
    */
   void finished(CaseReport report) {
     boolean quiet =
         switch (report.status()) {
           case PASSED -> report.testCase().isSimulated();
-          case UNAVAILABLE, NOT_RUN -> true;
-          case VIOLATION, MISSED, UNKNOWN, ERROR, QUARANTINED -> false;
+          case UNAVAILABLE, NOT_RUN, QUARANTINED -> true;
+          case VIOLATION, MISSED, UNKNOWN, ERROR -> false;
         };
     if (!quiet) {
       console.say(
@@ -68,8 +71,11 @@ final class SuitePrinter {
     }
   }
 
-  /** Prints the summary: failures in detail, reasons for skipped cases, and the folder. */
+  /**
+   * Prints the summary: findings, failures in detail, reasons for skipped cases, and the folder.
+   */
   void printSummary(SuiteReport report, Path results, Path folder) {
+    printFindings(report);
     List<FailureGroup> bad = FailureGroup.of(report.bad());
     for (FailureGroup group : bad.subList(0, Math.min(BAD_MAX, bad.size()))) {
       CaseReport each = group.first();
@@ -80,22 +86,15 @@ final class SuitePrinter {
       console.say("  repeat  " + each.command());
       each.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
       each.finding()
-          .ifPresent(found ->
-              console.say(
-                  "  known   %s %s%s"
-                      .formatted(
-                          found.fingerprint(),
-                          found.inWords(),
-                          found
-                              .firstSeen()
-                              .map(first -> ", first seen " + first.truncatedTo(ChronoUnit.SECONDS))
-                              .orElse(", not seen before"))));
+          .ifPresent(
+              found -> console.say("  finding " + found.fingerprint() + " " + found.inWords()));
       group.othersInWords().ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
     }
     if (bad.size() > BAD_MAX) {
       console.say((bad.size() - BAD_MAX) + " more are in " + folder + "/summary.md");
     }
-    report.findings().forEach(finding -> console.say("finding: " + Paint.harmless(finding)));
+    printNextSteps(report);
+    report.findings().forEach(finding -> console.say("problem: " + Paint.harmless(finding)));
     leftOut(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
     report
         .notTested()
@@ -111,6 +110,62 @@ final class SuitePrinter {
                 report.inWords(),
                 SuiteReport.readable(report.wall()),
                 folder));
+  }
+
+  private void printFindings(SuiteReport report) {
+    FindingText.headline(report.tracked())
+        .ifPresent(counts -> console.say("\nfindings: " + counts));
+    for (TrackedFinding each : report.tracked().findings()) {
+      FindingText words = new FindingText(each);
+      console.say(
+          Paint.harmless(
+              "%-8s  %s  %s  %s %s, %s%s"
+                  .formatted(
+                      each.status().label(),
+                      each.fingerprint(),
+                      words.title(report),
+                      words.picture(),
+                      words.rate(),
+                      words.commits(),
+                      each.quarantine().map(any -> ", quarantined").orElse(""))));
+    }
+    report
+        .tracked()
+        .warnings()
+        .forEach(warning -> console.say("warning: " + Paint.harmless(warning)));
+  }
+
+  private void printNextSteps(SuiteReport report) {
+    for (TrackedFinding each : report.tracked().findings()) {
+      Map<String, String> steps = new FindingText(each).nextSteps(report);
+      if (steps.isEmpty()) {
+        continue;
+      }
+      console.say(
+          "\nfix %s, or add its line under 'quarantine:' in the description or the suite"
+              .formatted(each.fingerprint()));
+      steps.values().forEach(line -> console.say("  " + line));
+      if (each.key().isProvisional()) {
+        console.say(
+            "  that line covers all bugs with this symptom; "
+                + (report.tracked().folder().isEmpty()
+                    ? "--findings DIR finds the trigger"
+                    : "the next suite looks for the trigger again"));
+      }
+    }
+  }
+
+  void shrinking(Symptom symptom, Duration time) {
+    console.say(
+        "%-11s %s, for at most %s"
+            .formatted(
+                "shrinking",
+                Paint.harmless(symptom.store() + ": " + symptom.inWords()),
+                SuiteReport.readable(time)));
+  }
+
+  void notShrunk(String why) {
+    console.complain("warning: cannot shrink that run: " + why);
   }
 
   private static Map<String, Integer> leftOut(SuiteReport report) {

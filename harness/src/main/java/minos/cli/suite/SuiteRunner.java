@@ -1,14 +1,14 @@
 package minos.cli.suite;
 
 import java.time.Duration;
-import java.time.LocalDate;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import minos.cli.BadArguments;
@@ -18,9 +18,12 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.DurationForecast;
+import minos.suite.NightBudget;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
+import minos.suite.finding.Symptom;
 import minos.suite.report.AttemptJson;
+import minos.suite.triage.FindingMatcher;
 import minos.time.Attempt;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,8 @@ final class SuiteRunner {
   private final RealTime clock = new RealTime();
   private final DurationForecast forecast = new DurationForecast();
 
-  private final Deque<Integer> pending = new ArrayDeque<>();
+  private final List<Integer> pending = new ArrayList<>();
+  private final Set<Symptom> toShrink = new HashSet<>();
   private final CaseAttempts progress;
   private final Map<Integer, CaseReport> reports = new TreeMap<>();
   private final ParallelRuns<Started, CaseRunResult> pool = new ParallelRuns<>();
@@ -62,11 +66,11 @@ final class SuiteRunner {
   /**
    * The cases of a suite and the limits for running them.
    *
-   * @param suite as in its file; the cases that must run come first
+   * @param suite as in its file; replays come first, then the cases that must run
    * @param budget replaces the one in the file
    * @param parallel number of simulated runs at a time
    * @param realTime decides on the number of other runs
-   * @param today the day that decides whether a quarantine has expired
+   * @param shrinks whether time must be left for shrinking
    */
   record Rules(
       Suite suite,
@@ -75,7 +79,8 @@ final class SuiteRunner {
       int parallel,
       RealTimeCapacity realTime,
       boolean failFast,
-      LocalDate today) {}
+      boolean shrinks,
+      FindingMatcher matcher) {}
 
   private record Started(int index, CaseRun run) {}
 
@@ -88,8 +93,8 @@ final class SuiteRunner {
     IntStream.range(0, rules.cases().size())
         .boxed()
         .sorted(
-            Comparator.comparing(
-                index -> !rules.suite().mustRun().matches(rules.cases().get(index))))
+            Comparator.comparing((Integer index) -> !isReplay(index))
+                .thenComparing(index -> !rules.suite().mustRun().matches(rules.cases().get(index))))
         .forEach(pending::add);
   }
 
@@ -101,7 +106,7 @@ final class SuiteRunner {
     }
     for (int index : progress.attempted()) {
       if (!progress.shouldRetry(index)) {
-        pending.remove(index);
+        pending.remove(Integer.valueOf(index));
         finish(index, progress.outcome(index));
       }
     }
@@ -208,13 +213,30 @@ final class SuiteRunner {
   }
 
   private boolean fitsBudget(SuiteCase one) {
-    return rules.budget().isEmpty()
-        || elapsed().plus(forecast.of(one)).compareTo(rules.budget().get()) <= 0;
+    NightBudget budget = new NightBudget(rules.budget());
+    Duration end = elapsed().plus(forecast.of(one));
+    return one.replay().isPresent()
+        ? budget.allowsReplay(elapsed(), end)
+        : budget.allowsCase(end, toShrink.size());
+  }
+
+  private boolean isReplay(int index) {
+    return rules.cases().get(index).replay().isPresent();
+  }
+
+  /** A quarantined finding must not take the time of cases that have to run. */
+  private void reserveTimeToShrink(SuiteCase one, CaseRunResult attempt) {
+    boolean hasSpareTime = rules.suite().mustRun().share() < 0.5;
+    FindingMatcher.sightings(one, attempt).stream()
+        .filter(it -> rules.shrinks() && rules.matcher().needsShrinking(one, it))
+        .filter(it -> hasSpareTime || rules.matcher().quarantineOf(one, it).isEmpty())
+        .forEach(it -> toShrink.add(it.symptom()));
   }
 
   private void start(int index, SuiteCase one) throws FileAccessException, BadArguments {
-    List<CaseRunResult> before = progress.attempts(index);
-    CaseRun run = runs.start(index, one.afterMissed(CaseReport.missed(before)), before.size() + 1);
+    SuiteCase behind =
+        runs.without(rules.matcher().quarantinedTriggers(one.store()), progress.next(index));
+    CaseRun run = runs.start(index, behind, progress.attempts(index).size() + 1);
     pool.start(new Started(index, run), run::execute);
   }
 
@@ -226,21 +248,28 @@ final class SuiteRunner {
     CaseRunResult attempt = result.orThrow(FileAccessException.class);
     SuiteCase asked = rules.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
-      finish(index, CaseReport.notRun(asked, "stopped early: " + stopReason));
+      finish(
+          index,
+          isReplay(index)
+              ? reportUnstarted(index)
+              : CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;
     }
     if (stopReason == null && !attempt.ending().isError()) {
       forecast.took(asked, attempt.times().wall());
     }
-    CaseRunResult known = runs.withFirstSeen(attempt);
-    SuiteCase tried = asked.afterMissed(CaseReport.missed(progress.attempts(index)));
-    progress.attempted(index, known);
-    folder.append(new AttemptJson.Line(index, elapsed(), known));
-    if (progress.shouldRetry(index)) {
-      printer.retrying(tried, known);
-      pending.addFirst(index);
-    } else {
+    SuiteCase tried = progress.next(index);
+    progress.attempted(index, attempt);
+    reserveTimeToShrink(asked, attempt);
+    folder.append(new AttemptJson.Line(index, elapsed(), attempt));
+    if (!progress.shouldRetry(index)) {
       finish(index, progress.outcome(index));
+    } else if (isReplay(index)) {
+      // Scenarios take turns, since their time may not suffice for all.
+      pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
+    } else {
+      printer.retrying(tried, attempt);
+      pending.addFirst(index);
     }
     if (stopReason == null && stopsAfterFailure() && !asked.isSimulated()) {
       stopReason = FAILED_FAST;

@@ -2,15 +2,13 @@ package minos.suite.file;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.quarantine.Quarantine;
 import minos.suite.CaseMatrix;
-import minos.suite.Quarantine;
 import minos.suite.RequiredCases;
 import minos.suite.Suite;
 import minos.suite.Suite.Tolerance;
@@ -35,11 +33,12 @@ public record SuiteParser(Options options, FileReader neighbours) {
           MUST_RUN,
           "retries",
           "seeds",
+          "variables",
           "tolerance",
           "defaults",
           "scenarios",
           "matrix",
-          "quarantine");
+          Quarantine.KEY);
   private static final int CASES_MAX = 100_000;
 
   /**
@@ -91,7 +90,9 @@ public record SuiteParser(Options options, FileReader neighbours) {
         tolerance(root),
         all.stream().flatMap(it -> it.quarantine.stream()).toList(),
         root.matching("seeds", "file|commit", "expected file or commit")
-            .equals(Optional.of("commit")));
+            .equals(Optional.of("commit")),
+        root.matching("variables", "first|vary", "expected first or vary")
+            .equals(Optional.of("vary")));
   }
 
   private YamlFields root(String file, String text) {
@@ -133,23 +134,7 @@ public record SuiteParser(Options options, FileReader neighbours) {
       }
       blocks.add(block);
     }
-    return new Content(
-        scenarios, blocks, root.parts("quarantine").stream().map(SuiteParser::quarantine).toList());
-  }
-
-  private static Quarantine quarantine(YamlFields part) {
-    part.requireKnownKeys("cases", "owner", "reason", "expires");
-    String expires = part.required("expires", "2027-01-31");
-    try {
-      return new Quarantine(
-          part.required("cases", "'*.lock *'"),
-          part.required("owner", "anna"),
-          part.required("reason", "'#123: leases'"),
-          LocalDate.parse(expires),
-          part.place());
-    } catch (DateTimeParseException e) {
-      throw part.error("expires", "is '" + expires + "'; write a date like 2027-01-31");
-    }
+    return new Content(scenarios, blocks, Quarantine.inSuite(root));
   }
 
   private static Optional<Duration> duration(YamlFields root, String key) {

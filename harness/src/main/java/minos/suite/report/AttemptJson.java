@@ -23,6 +23,8 @@ public final class AttemptJson {
   private static final String FAULT_UNAVAILABLE = "faultUnavailable";
   private static final String KNOWN_BUG = "knownBug";
   private static final String SECOND_OPINION = "secondOpinion";
+  private static final String SIGHTINGS = "sightings";
+  private static final String FAULT_GROUPS = "faultGroups";
 
   private AttemptJson() {}
 
@@ -71,6 +73,9 @@ public final class AttemptJson {
           }
           finding.firstSeen().ifPresent(first -> node.put("firstSeen", first.toString()));
           finding.knownBug().ifPresent(bug -> node.put(KNOWN_BUG, bug));
+          finding
+              .sightings()
+              .forEach(it -> FindingJson.fill(node.withArray(SIGHTINGS).addObject(), it));
         });
     attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
     CaseRunResult.Figures figures = attempt.figures();
@@ -87,6 +92,7 @@ public final class AttemptJson {
         .put("healed", figures.faults().healed());
     ObjectNode recovery = node.putObject("recoveryMillis");
     figures.recoveryMillis().forEach(recovery::put);
+    figures.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
     NotTestedJson.write(attempt.notTested(), node);
   }
 
@@ -106,7 +112,8 @@ public final class AttemptJson {
                     SuiteJson.optional(node, CIRCUMSTANCES).orElse(""),
                     fingerprint,
                     SuiteJson.optional(node, "firstSeen").map(Instant::parse),
-                    SuiteJson.optional(node, KNOWN_BUG))),
+                    SuiteJson.optional(node, KNOWN_BUG),
+                    node.path(SIGHTINGS).valueStream().map(FindingJson::sighting).toList())),
         SuiteJson.optional(node, SECOND_OPINION),
         new CaseRunResult.Times(
             Instant.parse(JsonTrees.requiredText(node, "ended")),
@@ -133,6 +140,7 @@ public final class AttemptJson {
         node.path("info").asLong(),
         p99.isNumber() ? OptionalLong.of(p99.asLong()) : OptionalLong.empty(),
         faults(node.path("faults")),
-        recovery);
+        recovery,
+        JsonTrees.texts(node.path(FAULT_GROUPS)));
   }
 }

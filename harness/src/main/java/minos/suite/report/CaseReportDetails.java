@@ -42,7 +42,7 @@ final class CaseReportDetails {
     List<String> lines = new ArrayList<>(report.why().stream().limit(WHY_MAX).toList());
     lines.add("repeat  " + report.command());
     report.folder().ifPresent(folder -> lines.add("report  " + folder + "/report.html"));
-    report.finding().ifPresent(finding -> lines.add("known   " + knownSince(finding)));
+    report.finding().ifPresent(finding -> lines.add("finding " + knownSince(finding)));
     return lines;
   }
 
@@ -57,6 +57,6 @@ final class CaseReportDetails {
         + finding
             .firstSeen()
             .map(first -> ", first seen " + first.toString().substring(0, 10))
-            .orElse(", not seen before");
+            .orElse("");
   }
 }

@@ -13,10 +13,11 @@ import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
 import minos.suite.FailureGroup;
 import minos.suite.SuiteReport;
+import minos.suite.finding.TrackedFinding;
 
 /**
- * Writes the report of a suite as an HTML page: failures first, each with its reason, the command
- * that repeats it, and a link to the report of its run.
+ * Writes the report of a suite as an HTML page: findings first, then the failures, each with its
+ * reason, the command that repeats it, and a link to the report of its run.
  */
 public final class HtmlSummary {
   private static final int SHOWN_MAX = 200;
@@ -43,6 +44,7 @@ public final class HtmlSummary {
         padding: .75rem 1rem; margin: .75rem 0; }
       section.bad { border-color: var(--bad); color: inherit; }
       section.doubt { border-color: var(--doubt); color: inherit; }
+      section.good { border-color: var(--good); color: inherit; }
       pre { font: .85rem/1.45 ui-monospace, monospace; white-space: pre-wrap; background: var(--page);
         border: 1px solid var(--line); border-radius: 4px; padding: .5rem; margin: .5rem 0; }
       .scroll { overflow-x: auto; } table { border-collapse: collapse; width: 100%; font-size: .9rem; }
@@ -68,6 +70,7 @@ public final class HtmlSummary {
   public static String of(SuiteReport report, String runs) {
     HtmlSummary summary = new HtmlSummary(report, runs);
     summary.head();
+    summary.tracked();
     summary.failures();
     summary.notTested();
     summary.tests();
@@ -97,6 +100,35 @@ public final class HtmlSummary {
     for (String finding : report.findings()) {
       add("<section class=\"bad\">%s</section>\n", finding);
     }
+  }
+
+  private void tracked() {
+    FindingText.headline(report.tracked())
+        .ifPresent(counts -> add("<h2>Findings: %s</h2>\n", counts));
+    report.tracked().findings().forEach(this::addFinding);
+    report.tracked().warnings().forEach(it -> add("<section class=\"doubt\">%s</section>\n", it));
+  }
+
+  private void addFinding(TrackedFinding each) {
+    FindingText words = new FindingText(each);
+    String colour =
+        switch (each.status()) {
+          case NEW, RETURNED -> "bad";
+          case GONE -> "good";
+          case KNOWN -> each.quarantine().isPresent() ? "plain" : "doubt";
+        };
+    add(
+        "<section class=\"%s\">\n<h3><span class=\"%s\">%s</span> · %s</h3>\n",
+        colour, colour, each.status().label(), words.title(report));
+    add(
+        "<p><code title=\"failure rate by night, the latest last\">%s</code> %s, %s <code class=\"soft\">%s</code></p>\n",
+        words.picture(), words.rate(), words.commits(), "[" + each.fingerprint() + "]");
+    each.quarantine().ifPresent(how -> add("<p class=\"soft\">%s</p>\n", how));
+    words
+        .nextSteps(report)
+        .forEach(
+            (label, line) -> add("<p class=\"soft\">To %s it:</p>\n<pre>%s</pre>\n", label, line));
+    add("</section>\n");
   }
 
   private String verdict() {

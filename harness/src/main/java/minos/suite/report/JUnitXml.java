@@ -128,6 +128,9 @@ public final class JUnitXml {
   }
 
   private void flaky(CaseReport each) throws XMLStreamException {
+    if (each.testCase().replay().isPresent()) {
+      return;
+    }
     for (CaseRunResult attempt : each.attempts().subList(0, each.attempts().size() - 1)) {
       leaf("flakyError", attempt.ending().label(), attempt.reason(), "");
     }

@@ -3,13 +3,15 @@ package minos.suite.report;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import minos.suite.CaseReport;
 import minos.suite.FailureGroup;
 import minos.suite.SuiteReport;
+import minos.suite.finding.TrackedFinding;
 
 /**
- * Writes the report of a suite in Markdown, failures first. Limits its size, since GitHub rejects a
- * summary of more than 1 MiB.
+ * Writes the report of a suite in Markdown, findings and failures first. Limits its size, since
+ * GitHub rejects a summary of more than 1 MiB.
  */
 public final class MarkdownSummary {
   /** The size limit in bytes, which leaves space for other steps of the same job. */
@@ -33,6 +35,7 @@ public final class MarkdownSummary {
   static String of(SuiteReport report, int bytesMax) {
     MarkdownSummary summary = new MarkdownSummary(bytesMax);
     summary.head(report);
+    summary.tracked(report);
     summary.failures(report);
     summary.notTested(report);
     summary.groups(report);
@@ -53,6 +56,33 @@ public final class MarkdownSummary {
     for (String finding : report.findings()) {
       add("- **" + text(finding) + "**\n");
     }
+  }
+
+  private void tracked(SuiteReport report) {
+    FindingText.headline(report.tracked())
+        .ifPresent(counts -> add("\n**Findings: " + counts + "**\n"));
+    List<String> rows =
+        report.tracked().findings().stream().map(each -> row(each, report)).toList();
+    if (!rows.isEmpty()) {
+      table("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
+    }
+    report.tracked().warnings().forEach(warning -> add("\n⚠️ " + code(warning) + "\n"));
+  }
+
+  private static String row(TrackedFinding each, SuiteReport report) {
+    FindingText words = new FindingText(each);
+    StringJoiner next = new StringJoiner("<br>");
+    each.quarantine().map(MarkdownSummary::text).ifPresent(next::add);
+    words.nextSteps(report).forEach((label, line) -> next.add(label + ": " + code(line)));
+    return "| %s | %s %s | %s %s | %s | %s |\n"
+        .formatted(
+            each.status().label(),
+            each.fingerprint(),
+            code(words.title(report)),
+            code(words.picture()),
+            words.rate(),
+            text(words.commits()),
+            next);
   }
 
   private void failures(SuiteReport report) {

@@ -54,6 +54,7 @@ public final class SuiteJson {
     Stream.of(CaseStatus.values())
         .forEach(status -> counts.put(status.label(), report.count(status)));
     report.findings().forEach(root.putArray("findings")::add);
+    FindingJson.fill(root, report.tracked());
     var cases = root.putArray("cases");
     report.cases().forEach(each -> fill(cases.addObject(), each));
     return JsonTrees.text(root);
@@ -86,7 +87,8 @@ public final class SuiteJson {
         root.path("complete").asBoolean(),
         JsonTrees.textFields(root.path("versions")),
         JsonTrees.texts(root.path("findings")),
-        cases);
+        cases,
+        FindingJson.summary(root));
   }
 
   private static void fill(ObjectNode node, RequiredCases mustRun) {
@@ -120,6 +122,8 @@ public final class SuiteJson {
         .put("ifAvailable", one.ifAvailable())
         .put("command", report.command())
         .put("standing", report.status().label());
+    one.replay()
+        .ifPresent(it -> node.put("replays", it.fingerprint()).put("weakened", it.isWeakened()));
     if (one.attempts() > 1) {
       node.put(ATTEMPTS_MAX, one.attempts());
     }
@@ -140,7 +144,10 @@ public final class SuiteJson {
                     JsonTrees.requiredText(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
                 JsonTrees.requiredText(node, "where"))
-            .withAttempts(node.path(ATTEMPTS_MAX).asInt(1));
+            .withAttempts(node.path(ATTEMPTS_MAX).asInt(1))
+            .withReplay(
+                optional(node, "replays")
+                    .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));
     SuiteCase one = optional(node, "store").map(plain::withStoreName).orElse(plain);
     List<CaseRunResult> attempts = new ArrayList<>();
     node.path("attempts").forEach(attempt -> attempts.add(AttemptJson.read(attempt)));

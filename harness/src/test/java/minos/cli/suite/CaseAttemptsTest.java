@@ -2,7 +2,6 @@ package minos.cli.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -12,6 +11,8 @@ import minos.suite.RequiredCases;
 import minos.suite.SampleCases;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
+import minos.suite.finding.FindingMemory;
+import minos.suite.triage.FindingMatcher;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -30,6 +31,7 @@ class CaseAttemptsTest {
           1,
           Suite.Tolerance.DEFAULT,
           List.of(),
+          false,
           false);
 
   private static final SuiteCase IN_CONTAINERS = SampleCases.real("a", 1);
@@ -41,7 +43,7 @@ class CaseAttemptsTest {
       SampleCases.attempt(Ending.UNKNOWN, "SERVER FAILED: n1 exited with code 3")
           .with(
               new CaseRunResult.Finding(
-                  "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty()));
+                  "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of()));
 
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
     CaseAttempts attempts =
@@ -53,7 +55,8 @@ class CaseAttemptsTest {
                 1,
                 RealTimeCapacity.ofThisMachine(OptionalInt.of(1)),
                 false,
-                LocalDate.parse("2026-11-22")));
+                false,
+                new FindingMatcher(FindingMemory.EMPTY, SampleCases.suite())));
     for (CaseRunResult result : results) {
       attempts.attempted(0, result);
     }

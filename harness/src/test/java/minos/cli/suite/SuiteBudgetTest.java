@@ -47,7 +47,7 @@ class SuiteBudgetTest extends SuiteTestFolder {
         "Only 4 of 5 cases ran, but all must. Raise --budget, or lower 'must-run' in %s."
             .formatted(folder.resolve("s.yaml"));
     assertEquals(List.of(finding), report().findings());
-    assertTrue(result.out().contains("finding: " + finding), result.out());
+    assertTrue(result.out().contains("problem: " + finding), result.out());
     assertTrue(result.out().contains("five: UNKNOWN: 4 passed, 1 not run"), result.out());
     assertTrue(
         Files.readString(suiteFolder().resolve("suite.json"))

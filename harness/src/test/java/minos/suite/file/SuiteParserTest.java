@@ -124,7 +124,7 @@ class SuiteParserTest {
           suite: a | 1: nothing to run; add scenarios, a matrix, or another suite under 'also'
           matrix: {} | 1: 'suite' is missing; add it, such as 'suite: nightly'
           suite: a b/matrix: {} | 1: 'suite' is 'a b'; use only letters, digits, - and _
-          suite: a/matrx: {} | 2: unknown key 'matrx'; did you mean 'matrix'? (known: suite, about, also, budget, must-run, retries, seeds, tolerance, defaults, scenarios, matrix, quarantine)
+          suite: a/matrx: {} | 2: unknown key 'matrx'; did you mean 'matrix'? (known: suite, about, also, budget, must-run, retries, seeds, variables, tolerance, defaults, scenarios, matrix, quarantine)
           suite: a/suite: b | 2: 'suite' again, first in line 1; keep one
           suite: a/budget: soon/matrix: {} | 2: 'budget' is 'soon'; expected a duration, such as 30m or 6h
           suite: a/retries: -1/matrix: {} | 2: 'retries' is '-1'; expected a number from 0 to 10
@@ -144,7 +144,7 @@ class SuiteParserTest {
           suite: a/also: gone.yaml | 2: 'also' names gone.yaml: cannot read x/gone.yaml
           suite: a/also: nested.yaml | x/nested.yaml:2: 'also' is not allowed in a file that another suite includes; name these files there, too
           suite: a/matrix: {}/quarantine:/  - cases: b/    owner: c/    reason: d/    expires: never | 7: 'expires' is 'never'; write a date like 2027-01-31
-          suite: a/matrix: {}/quarantine:/  - cases: b/    reason: d/    expires: 2027-01-31 | 4: 'owner' is missing; add it, such as 'owner: anna'
+          suite: a/matrix: {}/quarantine:/  - cases: b/    reason: d/    expires: 2027-01-31 | 4: 'owner' is missing; add it, such as 'owner: storage'
           suite: &x a/matrix: {workload: *x} | 2: aliases (*x) are not supported; repeat the value
           suite: a/--- /suite: b | 3: a second document begins here; keep one per file
           """)

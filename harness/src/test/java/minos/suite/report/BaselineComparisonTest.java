@@ -87,7 +87,8 @@ class BaselineComparisonTest {
                 0,
                 OptionalLong.of(micros),
                 CaseRunResult.Faults.NONE,
-                Map.of("kill", recovery)),
+                Map.of("kill", recovery),
+                List.of()),
             List.of());
     return SampleCases.suite(
         IntStream.rangeClosed(1, runs)

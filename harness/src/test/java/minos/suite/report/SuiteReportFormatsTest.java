@@ -98,7 +98,7 @@ class SuiteReportFormatsTest {
             "more",
             "repeat  " + VIOLATION.testCase().command(),
             "report  raft-kv-register/20261122T010203.456/report.html",
-            "known   stale read, fingerprint 1a2b3c4d, not seen before"),
+            "finding stale read, fingerprint 1a2b3c4d"),
         failure.getTextContent().strip().lines().toList());
   }
 
@@ -106,7 +106,7 @@ class SuiteReportFormatsTest {
   void in_HTML_that_a_store_did_not_recover_instead_of_having_given_wrong_answers() {
     CaseRunResult.Finding dead =
         new CaseRunResult.Finding(
-            "did not recover", "", "1a2b3c4d", Optional.empty(), Optional.empty());
+            "did not recover", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of());
     SuiteReport promised =
         suite(report(simulated("kill", 7), attempt(INVALID, "no reads").with(dead)));
     SuiteReport silent =
@@ -117,7 +117,7 @@ class SuiteReportFormatsTest {
     assertFalse(page.contains("wrong answers"), page);
     CaseRunResult.Finding crashed =
         new CaseRunResult.Finding(
-            "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty());
+            "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of());
     assertTrue(
         HtmlSummary.of(
                 suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))), "")

@@ -108,6 +108,10 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
         : Optional.of(String.join(", ", workloads()) + ", because " + all.whyNot(workload));
   }
 
+  public StoreDescription.ForSuites forSuites() {
+    return store.forSuites();
+  }
+
   /** The workloads that the store supports. */
   public List<String> workloads() {
     return new StoreWorkloads(store).names().toList();

@@ -12,6 +12,7 @@ import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.StoreProfile;
 import minos.history.Op;
+import minos.quarantine.Quarantine;
 import minos.untested.NotTested;
 
 /**
@@ -33,7 +34,17 @@ public record StoreDescription(
     List<SetupStep> setup,
     StoreProfile profile,
     Duration takeover,
-    List<NotTested> leftOut) {
+    List<NotTested> leftOut,
+    ForSuites forSuites) {
+
+  /**
+   * The keys that only suites read.
+   *
+   * @param varied the values of the variables that are marked with {@code vary}
+   */
+  public record ForSuites(List<Quarantine> quarantine, Map<String, List<String>> varied) {
+    public static final ForSuites NONE = new ForSuites(List.of(), Map.of());
+  }
 
   /**
    * @param file path of the description, as the user gave it
@@ -129,6 +140,6 @@ public record StoreDescription(
 
   private StoreDescription with(List<RoleDescription> others) {
     return new StoreDescription(
-        source, name, others, clients, promises, setup, profile, takeover, leftOut);
+        source, name, others, clients, promises, setup, profile, takeover, leftOut, forSuites);
   }
 }

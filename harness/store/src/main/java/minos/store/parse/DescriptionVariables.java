@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,10 +17,12 @@ import minos.yaml.YamlNode;
  * The variables of a store description, such as {@code variables: {sync: [always, never]}}.
  *
  * @param values the chosen one of each
+ * @param varied all values of those that are marked as in {@code cache: {vary: [64, 1]}}
  */
-record DescriptionVariables(Map<String, String> values) {
+record DescriptionVariables(Map<String, String> values, Map<String, List<String>> varied) {
   static final String KEY = "variables";
 
+  private static final String VARY = "vary";
   private static final Pattern USE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
 
   /**
@@ -28,12 +31,17 @@ record DescriptionVariables(Map<String, String> values) {
    */
   static DescriptionVariables parse(YamlFields root, Map<String, String> chosen) {
     Map<String, String> values = new LinkedHashMap<>();
+    Map<String, List<String>> varied = new TreeMap<>();
     for (YamlFields part : root.parts(KEY)) {
       for (String name : part.keys()) {
         if (!name.matches("[A-Za-z][\\w-]*")) {
           throw part.error(name, "is not a name of letters, digits, - and _");
         }
-        List<String> possible = part.texts(name);
+        List<String> possible =
+            part.hasMapping(name) ? valuesToVary(part.part(name)) : part.texts(name);
+        if (part.hasMapping(name)) {
+          varied.put(name, possible);
+        }
         String value = chosen.getOrDefault(name, possible.getFirst());
         if (part.node(name).orElseThrow() instanceof YamlNode.Sequence
             && !possible.contains(value)) {
@@ -53,7 +61,16 @@ record DescriptionVariables(Map<String, String> values) {
                     ClosestMatch.unknownMessage("variable", name, values.keySet())));
       }
     }
-    return new DescriptionVariables(values);
+    return new DescriptionVariables(values, varied);
+  }
+
+  private static List<String> valuesToVary(YamlFields variable) {
+    variable.requireKnownKeys(VARY);
+    if (!variable.has(VARY)) {
+      throw variable.error("'vary' is missing; write the variable like {vary: [64, 1]}");
+    }
+    return variable.allMatching(
+        VARY, "[^,\"]*", "--var cannot repeat a comma or a quote; use another value");
   }
 
   /** The same for a compose file: {@code min-replicas} is {@code MIN_REPLICAS}. */

@@ -15,6 +15,7 @@ import minos.cluster.NodeRole;
 import minos.cluster.StoreChoices;
 import minos.cluster.StoreProfile;
 import minos.host.cluster.ServerPort;
+import minos.quarantine.Quarantine;
 import minos.store.compose.ComposeService;
 import minos.store.description.Promises;
 import minos.store.description.RoleDescription;
@@ -43,7 +44,7 @@ public final class StoreDescriptionParser {
               RoleParser.SERVER_KEYS,
               ComposeSelectionParser.KEYS,
               ClientDescriptionParser.KEYS,
-              List.of("takeover", Promises.KEY),
+              List.of("takeover", Promises.KEY, Quarantine.KEY),
               ServerLogFormatParser.KEYS,
               StoreOperations.TOP_LEVEL)
           .flatMap(List::stream)
@@ -145,7 +146,9 @@ public final class StoreDescriptionParser {
                 clients.stateRequest(),
                 promises.staleReads()),
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
-            compose.leftOut(services));
+            compose.leftOut(services),
+            new StoreDescription.ForSuites(
+                Quarantine.inDescription(root, context.store()), context.variables().varied()));
     requireWorkload(store);
     requireRolesFit();
     List<StartOrder.Stage> unused = StartOrder.of(store); // refuses a cycle

@@ -1,0 +1,24 @@
+package minos.cli.suite;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --findings}. */
+final class FindingsOption {
+  static final String NAME = "--findings";
+
+  @Option(
+      names = NAME,
+      paramLabel = "DIR",
+      description =
+          "Folder that remembers findings from night to night; keep it in a CI cache or in git. With it, a suite replays their scenarios and shrinks new ones. Shards only read it; merge writes it.")
+  private @Nullable Path given;
+
+  /** Without the option, a suite still remembers what it has seen, among its results. */
+  FindingsFolder folder(Path results, String suite) {
+    return given == null
+        ? new FindingsFolder(results.resolve("findings").resolve(suite), false)
+        : new FindingsFolder(given, true);
+  }
+}

@@ -1,0 +1,46 @@
+package minos.cli.suite;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import minos.cli.BadArguments;
+import minos.quarantine.Quarantine;
+import minos.results.FileAccessException;
+import minos.suite.CaseReport;
+import minos.suite.SuiteReport;
+import minos.suite.report.BaselineComparison;
+
+/**
+ * One night of a suite: replays and cases, then shrinking, then the comparison with earlier nights.
+ */
+record SuiteExecution(
+    SuiteRunner.Rules rules, SuiteRunner runner, SuiteShrinker shrinker, FindingsFolder findings) {
+
+  /**
+   * @param initial the report before any case has run
+   */
+  SuiteReport run(SuiteReport initial, Optional<SuiteReport> baseline)
+      throws BadArguments, FileAccessException {
+    List<CaseReport> cases = runner.run();
+    if (rules.shrinks()) {
+      cases = shrinker.shrink(cases, runner::elapsed);
+    }
+    SuiteReport report =
+        findings.add(initial.ended(runner.elapsed(), !runner.wasInterrupted(), List.of(), cases));
+    List<String> problems = new ArrayList<>();
+    report.tracked().quarantine().stream()
+        .filter(entry -> entry.isExpired(report.night().date()))
+        .map(Quarantine::expirySentence)
+        .forEach(problems::add);
+    problems.addAll(report.shortfall());
+    baseline.ifPresent(
+        it -> problems.addAll(BaselineComparison.worse(report, it, rules.suite().tolerance())));
+    return report.ended(report.wall(), report.complete(), problems, report.cases());
+  }
+
+  /** From any thread. */
+  void interrupt() {
+    runner.interrupt();
+    shrinker.stop();
+  }
+}

@@ -1,0 +1,139 @@
+package minos.cli.suite;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import minos.cli.BadArguments;
+import minos.cli.options.ResolvedRun;
+import minos.cluster.Deployment;
+import minos.cluster.Secrets;
+import minos.results.FileAccessException;
+import minos.results.RecordedRun;
+import minos.results.RunFolder;
+import minos.results.Scenario;
+import minos.scenario.SightingShrinker;
+import minos.shrink.ShrinkDeadline;
+import minos.suite.CaseReport;
+import minos.suite.NightBudget;
+import minos.suite.SuiteCase;
+import minos.suite.finding.Sighting;
+import minos.suite.triage.FindingMatcher;
+import minos.time.RealTime;
+import org.jspecify.annotations.Nullable;
+
+/** After the cases of a suite, shrinks one failed run for each finding that needs it. */
+final class SuiteShrinker {
+  private final SuiteRunner.Rules rules;
+  private final CaseParser options;
+  private final Path results;
+  private final SuitePrinter printer;
+  private volatile @Nullable ShrinkDeadline deadline;
+  private volatile boolean isStopped;
+
+  /**
+   * @param index of the case
+   */
+  private record Candidate(int index, CaseReport report, Sighting sighting) {}
+
+  SuiteShrinker(SuiteRunner.Rules rules, CaseParser options, Path results, SuitePrinter printer) {
+    this.rules = rules;
+    this.options = options;
+    this.results = results;
+    this.printer = printer;
+    this.isStopped = rules.failFast();
+  }
+
+  /** Returns the cases with the scenarios. */
+  List<CaseReport> shrink(List<CaseReport> finished, Supplier<Duration> elapsed)
+      throws BadArguments {
+    List<CaseReport> cases = new ArrayList<>(finished);
+    List<Candidate> waiting = candidates(cases);
+    while (!waiting.isEmpty()) {
+      int symptoms = (int) waiting.stream().map(it -> it.sighting().symptom()).distinct().count();
+      Candidate next = waiting.removeFirst();
+      try {
+        Sighting shrunk =
+            shrink(
+                next,
+                isStopped
+                    ? Duration.ZERO
+                    : new NightBudget(rules.budget()).forShrinking(elapsed.get(), symptoms));
+        CaseReport report = cases.get(next.index());
+        cases.set(next.index(), report.with(report.finding().orElseThrow().with(shrunk)));
+        rules.matcher().add(shrunk);
+      } catch (FileAccessException e) {
+        // The night's verdict and report are worth more than a scenario.
+        printer.notShrunk(String.valueOf(e.getMessage()));
+      }
+      // The trigger that is known now may explain other failures.
+      waiting.removeIf(
+          it -> !rules.matcher().needsShrinking(it.report().testCase(), it.sighting()));
+    }
+    return cases;
+  }
+
+  /** Keeps what it has, and starts no further run. From any thread. */
+  void stop() {
+    isStopped = true;
+    Optional.ofNullable(deadline).ifPresent(ShrinkDeadline::bringForward);
+  }
+
+  /** Those that fail the suite come first; then the runs that are easiest to shrink. */
+  private List<Candidate> candidates(List<CaseReport> cases) {
+    List<Candidate> all = new ArrayList<>();
+    for (int index = 0; index < cases.size(); index++) {
+      CaseReport each = cases.get(index);
+      for (Sighting sighting :
+          each.last()
+              .map(run -> FindingMatcher.sightings(each.testCase(), run))
+              .orElse(List.of())) {
+        if (rules.matcher().needsShrinking(each.testCase(), sighting)) {
+          all.add(new Candidate(index, each, sighting));
+        }
+      }
+    }
+    all.sort(
+        Comparator.comparing((Candidate it) ->
+                rules.matcher().quarantineOf(it.report().testCase(), it.sighting()).isPresent())
+            .thenComparing(it -> it.sighting().possibleCauses().size())
+            .thenComparing(it -> it.report().attempts().getLast().times().wall()));
+    return all;
+  }
+
+  private Sighting shrink(Candidate candidate, Duration time)
+      throws BadArguments, FileAccessException {
+    if (time.isPositive()) {
+      printer.shrinking(candidate.sighting().symptom(), time);
+    }
+    SuiteCase one = candidate.report().testCase();
+    ResolvedRun run = options.parse(one);
+    ShrinkDeadline end = new ShrinkDeadline(new RealTime(), time);
+    deadline = end;
+    RecordedRun recorded =
+        RecordedRun.in(new RunFolder(results.resolve(candidate.report().folder().orElseThrow())));
+    Sighting shrunk =
+        new SightingShrinker(recorded, run.workload(), run.system(), end)
+            .shrink(candidate.sighting());
+    return shrunk.with(shrunk.scenario().map(it -> portable(it, one, run.system().secrets())));
+  }
+
+  /** Without absolute paths, and without the defaults of variables, which a fix may change. */
+  private static Scenario portable(Scenario scenario, SuiteCase one, Secrets secrets) {
+    Deployment deployment = scenario.test().deployment();
+    Map<String, String> chosen = new TreeMap<>(one.variables());
+    chosen.values().removeIf(value -> !secrets.mask(value).equals(value) || value.startsWith("/"));
+    return scenario.with(
+        scenario
+            .test()
+            .with(
+                deployment
+                    .running(deployment.program().stream().map(FindingsFolder::relative).toList())
+                    .with(deployment.roles(), chosen)));
+  }
+}

@@ -1,0 +1,105 @@
+package minos.scenario;
+
+import java.util.Optional;
+import minos.cluster.SystemUnderTest;
+import minos.execution.TemporaryResultsFolder;
+import minos.fault.schedule.FaultScript;
+import minos.hunt.BugDetector;
+import minos.outcome.Finding;
+import minos.results.FileAccessException;
+import minos.results.RecordedRun;
+import minos.results.Scenario;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.shrink.FailureReproducer;
+import minos.shrink.RealTrials;
+import minos.shrink.ShrinkDeadline;
+import minos.shrink.Shrinker;
+import minos.shrink.SimulatedTrials;
+import minos.shrink.Trials;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.Symptom;
+
+/** Shrinks a failed run of a suite, silently, to find its trigger and its regression test. */
+public record SightingShrinker(
+    RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
+
+  /**
+   * Returns the sighting with a scenario; that is the whole run if nothing smaller fails in time.
+   */
+  public Sighting shrink(Sighting seen) throws FileAccessException {
+    if (deadline.isOver()) {
+      return whole(seen);
+    }
+    return recorded.info().test().isSimulated() ? simulated(seen) : real(seen);
+  }
+
+  private Sighting real(Sighting seen) throws FileAccessException {
+    Optional<Finding> wanted =
+        RecordedFailure.findings(recorded, workload, deadline).stream()
+            .filter(it -> shows(it, seen))
+            .findFirst();
+    if (wanted.isEmpty()) {
+      return whole(seen);
+    }
+    try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
+      RecordedFailure.Shrunk shrunk =
+          RecordedFailure.of(recorded, wanted.get(), workload, system)
+              .shrink(true, files, deadline, RealTrials.Listener.NONE);
+      // If it does not fail again, the runs with fewer faults may have passed by luck.
+      return shrunk
+          .scenario(Optional.of(wanted.get().symptomClass().fingerprint()))
+          .map(it -> shrunkTo(it, shrunk.isMinimal() && it.failed() > 0, seen))
+          .orElseGet(() -> whole(seen));
+    }
+  }
+
+  private Sighting simulated(Sighting seen) {
+    FailureReproducer.Reproduction found =
+        FailureReproducer.reproduce(
+                recorded.info().testAsRun(),
+                recorded.history(),
+                recorded.faults(),
+                workload,
+                system,
+                deadline::isOver)
+            .orElse(null);
+    if (found == null) {
+      return whole(seen);
+    }
+    Trials trials =
+        new SimulatedTrials(
+            found.failing(), deadline::isOver, Runtime.getRuntime().availableProcessors());
+    Shrinker shrinker =
+        new Shrinker(
+            found.schedule(),
+            trials,
+            system.tellsWhoLeads(),
+            false,
+            (what, before, after, runs) -> {});
+    Test test =
+        shrinker
+            .run()
+            .toTest(recorded.info().test())
+            .checkingNodes(found.failing().detector() != BugDetector.HISTORY);
+    return shrunkTo(Scenario.of(test, 1, 1, Optional.empty()), shrinker.hasMinimalGroups(), seen);
+  }
+
+  private boolean shows(Finding finding, Sighting seen) {
+    return Symptom.of(finding, seen.symptom().store(), workload.name()).equals(seen.symptom());
+  }
+
+  private Sighting whole(Sighting seen) {
+    Test test = recorded.testAsFarAsRun();
+    Optional<FaultScript> faults = RecordedFailure.schedule(recorded, system).script(false);
+    Test scripted =
+        test.with(test.faults().scripted(faults))
+            .checkingNodes(seen.symptom().kind() == Finding.Kind.CRASH);
+    return seen.with(Optional.of(Scenario.of(scripted, 0, 0, Optional.empty())));
+  }
+
+  private static Sighting shrunkTo(Scenario scenario, boolean isMinimal, Sighting seen) {
+    return new Sighting(
+        seen.symptom(), seen.why(), scenario.faultGroups(), isMinimal, Optional.of(scenario));
+  }
+}

@@ -1,0 +1,52 @@
+package minos.suite.finding;
+
+import java.util.List;
+import java.util.Optional;
+import minos.quarantine.Quarantine;
+
+/**
+ * The part of a suite's report that is about findings.
+ *
+ * @param quarantine the entries of the suite and of its stores
+ * @param folder as in {@code --findings}
+ * @param findings those that are open, or gone since this night; the news first
+ * @param warnings sentences that do not change the verdict
+ */
+public record FindingSummary(
+    Optional<String> commit,
+    List<Quarantine> quarantine,
+    Optional<String> folder,
+    List<TrackedFinding> findings,
+    List<String> warnings) {
+  public static final FindingSummary NONE = of(Optional.empty(), List.of());
+
+  /** That of a suite whose failures have not been compared with earlier ones yet. */
+  public static FindingSummary of(Optional<String> commit, List<Quarantine> quarantine) {
+    return new FindingSummary(commit, quarantine, Optional.empty(), List.of(), List.of());
+  }
+
+  public Optional<TrackedFinding> find(String fingerprint) {
+    return findings.stream().filter(it -> it.fingerprint().equals(fingerprint)).findFirst();
+  }
+
+  /** What the quarantines of findings cost, in a line for each. */
+  public List<String> notTested(String store) {
+    return findings.stream()
+        .filter(it ->
+            it.store().equals(store)
+                && it.key().symptom().needsTrigger()
+                && it.quarantine().isPresent())
+        .filter(it -> quarantine.stream().anyMatch(entry -> entry.covers(store, it.fingerprint())))
+        .map(FindingSummary::hiddenBy)
+        .toList();
+  }
+
+  private static String hiddenBy(TrackedFinding finding) {
+    List<String> trigger = finding.key().trigger().orElse(List.of());
+    return trigger.isEmpty()
+        ? "other bugs that show as '%s': they would count as the quarantined %s"
+            .formatted(finding.key().symptom().inWords(), finding.fingerprint())
+        : "%s: left out where a case has other faults, to look behind the quarantined %s"
+            .formatted(String.join(" together with ", trigger), finding.fingerprint());
+  }
+}

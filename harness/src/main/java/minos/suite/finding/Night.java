@@ -1,0 +1,30 @@
+package minos.suite.finding;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One run of a suite, with all its shards.
+ *
+ * @param commit of the store; empty outside a repository
+ */
+public record Night(Instant started, Optional<String> commit) {
+
+  /** How many nights are remembered, for each finding and for each store. */
+  static final int KEPT = 60;
+
+  public LocalDate date() {
+    return LocalDate.ofInstant(started, ZoneOffset.UTC);
+  }
+
+  /** Adds to a list of nights, and drops the oldest. */
+  static <T> List<T> append(List<T> earlier, T latest) {
+    return Stream.concat(earlier.stream(), Stream.of(latest))
+        .skip(Math.max(0, earlier.size() + 1 - KEPT))
+        .toList();
+  }
+}

@@ -1,0 +1,34 @@
+package minos.suite.finding;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import minos.fault.FaultGroups;
+
+/**
+ * The valid runs of a store in one night. They tell which commits were free of a bug that is found
+ * later.
+ *
+ * @param byFaults how many of them had each group of faults
+ */
+public record PassedRuns(Night night, String store, int all, Map<String, Integer> byFaults) {
+
+  /**
+   * @param runs the groups of faults of each
+   */
+  public static PassedRuns of(Night night, String store, List<List<String>> runs) {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (List<String> groups : runs) {
+      groups.stream()
+          .flatMap(group -> FaultGroups.withWeaker(group).stream())
+          .distinct()
+          .forEach(group -> counts.merge(group, 1, Integer::sum));
+    }
+    return new PassedRuns(night, store, runs.size(), counts);
+  }
+
+  /** How many had the rarest of some groups. */
+  public int with(List<String> groups) {
+    return groups.stream().mapToInt(group -> byFaults.getOrDefault(group, 0)).min().orElse(all);
+  }
+}

@@ -1,0 +1,213 @@
+package minos.suite.report;
+
+import static minos.json.JsonTrees.requiredText;
+import static minos.suite.report.SuiteJson.optional;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import minos.json.JsonTrees;
+import minos.outcome.Finding;
+import minos.outcome.stack.Signature;
+import minos.quarantine.Quarantine;
+import minos.results.Scenario;
+import minos.schema.StoredJsonFormat;
+import minos.suite.finding.FailureRate;
+import minos.suite.finding.FindingHistory;
+import minos.suite.finding.FindingStatus;
+import minos.suite.finding.FindingSummary;
+import minos.suite.finding.Night;
+import minos.suite.finding.PassedRuns;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.Symptom;
+import minos.suite.finding.TrackedFinding;
+
+/**
+ * Converts findings to and from JSON, for their folder and for {@code suite.json}. The readers
+ * throw {@link IllegalArgumentException} or {@link java.time.DateTimeException} at a mistake.
+ */
+public final class FindingJson {
+  private FindingJson() {}
+
+  /** The text of {@code finding.json}. */
+  public static String of(TrackedFinding finding) {
+    ObjectNode root = StoredJsonFormat.FINDING.newObject();
+    fill(root, finding);
+    return JsonTrees.text(root);
+  }
+
+  /** The text of {@code nights.json}. */
+  public static String of(List<PassedRuns> nights) {
+    ObjectNode root = StoredJsonFormat.NIGHTS.newObject();
+    ArrayNode all = root.putArray("nights");
+    for (PassedRuns each : nights) {
+      ObjectNode node = add(all, each.night()).put("store", each.store()).put("passed", each.all());
+      each.byFaults().forEach(node.putObject("passedWith")::put);
+    }
+    return JsonTrees.text(root);
+  }
+
+  public static List<PassedRuns> nights(JsonNode root) {
+    return root.path("nights").valueStream().map(FindingJson::passedRuns).toList();
+  }
+
+  private static PassedRuns passedRuns(JsonNode node) {
+    Map<String, Integer> byFaults = new TreeMap<>();
+    node.path("passedWith").forEachEntry((group, count) -> byFaults.put(group, count.asInt()));
+    return new PassedRuns(
+        night(node, "started", "commit"),
+        requiredText(node, "store"),
+        node.path("passed").asInt(),
+        byFaults);
+  }
+
+  /** Leaves out the scenario, which is a file of its own. */
+  static void fill(ObjectNode node, TrackedFinding finding) {
+    node.put("fingerprint", finding.fingerprint())
+        .put("status", finding.status().label())
+        .put("title", finding.key().inWords());
+    finding.formerly().ifPresent(old -> node.put("formerly", old));
+    finding.quarantine().ifPresent(how -> node.put("quarantine", how));
+    fill(node, finding.example().with(Optional.empty()));
+    finding.span().lastCommitWithout().ifPresent(commit -> node.put("lastCommitWithout", commit));
+    put(node, "firstSeen", "firstCommit", finding.span().first());
+    put(node, "lastSeen", "lastCommit", finding.span().last());
+    ArrayNode nights = node.putArray("nights");
+    for (FindingHistory.Entry each : finding.history().nights()) {
+      add(nights, each.night())
+          .put("status", each.status().label())
+          .put("failed", each.all().failed())
+          .put("runs", each.all().runs())
+          .put("failedReplays", each.replays().failed())
+          .put("replays", each.replays().runs());
+    }
+  }
+
+  public static TrackedFinding finding(JsonNode node) {
+    if (node.path("nights").isEmpty()) {
+      throw new IllegalArgumentException("'nights' is missing");
+    }
+    return new TrackedFinding(
+        requiredText(node, "fingerprint"),
+        optional(node, "formerly"),
+        sighting(node),
+        new TrackedFinding.Span(
+            optional(node, "lastCommitWithout"),
+            night(node, "firstSeen", "firstCommit"),
+            night(node, "lastSeen", "lastCommit")),
+        new FindingHistory(node.path("nights").valueStream().map(FindingJson::entry).toList()),
+        optional(node, "quarantine"));
+  }
+
+  private static FindingHistory.Entry entry(JsonNode node) {
+    FailureRate replays =
+        new FailureRate(node.path("failedReplays").asInt(), node.path("replays").asInt());
+    FailureRate cases =
+        new FailureRate(
+            node.path("failed").asInt() - replays.failed(),
+            node.path("runs").asInt() - replays.runs());
+    return new FindingHistory.Entry(
+        night(node, "started", "commit"),
+        oneOf(node, "status", FindingStatus.values(), FindingStatus::label),
+        cases,
+        replays);
+  }
+
+  static void fill(ObjectNode node, Sighting sighting) {
+    Symptom symptom = sighting.symptom();
+    node.put("store", symptom.store())
+        .put("kind", symptom.kind().words())
+        .put("reason", symptom.signature().reason());
+    symptom.signature().frames().forEach(node.putArray("frames")::add);
+    sighting.faults().forEach(node.putArray("faults")::add);
+    node.put("minimal", sighting.isMinimal())
+        .put("needsTrigger", symptom.needsTrigger())
+        .put("why", sighting.why());
+    sighting.scenario().ifPresent(it -> node.set("scenario", JsonTrees.parseOwn(it.toJson())));
+  }
+
+  static Sighting sighting(JsonNode node) {
+    Symptom symptom =
+        new Symptom(
+            requiredText(node, "store"),
+            oneOf(node, "kind", Finding.Kind.values(), Finding.Kind::words),
+            new Signature(node.path("reason").asText(), JsonTrees.texts(node.path("frames"))),
+            node.path("needsTrigger").asBoolean());
+    return new Sighting(
+        symptom,
+        node.path("why").asText(),
+        JsonTrees.texts(node.path("faults")),
+        node.path("minimal").asBoolean(),
+        Scenario.read(node.path("scenario")));
+  }
+
+  /** Adds the fields of {@code suite.json}. */
+  static void fill(ObjectNode root, FindingSummary summary) {
+    summary.commit().ifPresent(commit -> root.put("commit", commit));
+    summary.findings().forEach(each -> fill(root.withArray("tracked").addObject(), each));
+    summary.warnings().forEach(each -> root.withArray("warnings").add(each));
+    for (Quarantine entry : summary.quarantine()) {
+      ObjectNode node = root.withArray("quarantine").addObject();
+      entry.cases().ifPresent(pattern -> node.put("cases", pattern));
+      if (entry.target() instanceof Quarantine.OneFinding one) {
+        node.put("finding", one.fingerprint());
+        one.store().ifPresent(store -> node.put("store", store));
+      }
+      node.put("owner", entry.owner())
+          .put("reason", entry.reason())
+          .put("expires", entry.expires().toString())
+          .put("where", entry.where());
+    }
+  }
+
+  static FindingSummary summary(JsonNode root) {
+    return new FindingSummary(
+        optional(root, "commit"),
+        root.path("quarantine").valueStream().map(FindingJson::quarantine).toList(),
+        Optional.empty(),
+        root.path("tracked").valueStream().map(FindingJson::finding).toList(),
+        JsonTrees.texts(root.path("warnings")));
+  }
+
+  private static Quarantine quarantine(JsonNode node) {
+    return new Quarantine(
+        node.has("cases")
+            ? new Quarantine.Cases(requiredText(node, "cases"))
+            : new Quarantine.OneFinding(requiredText(node, "finding"), optional(node, "store")),
+        requiredText(node, "owner"),
+        requiredText(node, "reason"),
+        LocalDate.parse(requiredText(node, "expires")),
+        requiredText(node, "where"));
+  }
+
+  private static ObjectNode add(ArrayNode nights, Night night) {
+    ObjectNode node = nights.addObject();
+    put(node, "started", "commit", night);
+    return node;
+  }
+
+  private static void put(ObjectNode node, String timeField, String commitField, Night night) {
+    node.put(timeField, night.started().toString());
+    night.commit().ifPresent(commit -> node.put(commitField, commit));
+  }
+
+  private static Night night(JsonNode node, String timeField, String commitField) {
+    return new Night(Instant.parse(requiredText(node, timeField)), optional(node, commitField));
+  }
+
+  private static <T> T oneOf(JsonNode node, String field, T[] values, Function<T, String> label) {
+    String text = requiredText(node, field);
+    return Stream.of(values)
+        .filter(it -> label.apply(it).equals(text))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown %s '%s'".formatted(field, text)));
+  }
+}

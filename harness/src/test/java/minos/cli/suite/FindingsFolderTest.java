@@ -1,0 +1,113 @@
+package minos.cli.suite;
+
+import static minos.suite.triage.SampleNights.CRASH;
+import static minos.suite.triage.SampleNights.MISSING;
+import static minos.suite.triage.SampleNights.failed;
+import static minos.suite.triage.SampleNights.passed;
+import static minos.suite.triage.SampleNights.seen;
+import static minos.suite.triage.SampleNights.shrunk;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import minos.cli.BadArguments;
+import minos.local.Folders;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.suite.CaseReport;
+import minos.suite.finding.FindingStatus;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.TrackedFinding;
+import minos.suite.report.FindingText;
+import minos.suite.triage.SampleNights;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The folder of findings")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class FindingsFolderTest {
+  private static final Sighting UNSYNCED = shrunk(MISSING, "power-loss");
+
+  @TempDir Path path = Path.of(".");
+
+  private FindingsFolder folder() {
+    return new FindingsFolder(path, true);
+  }
+
+  private List<TrackedFinding> night(int number, CaseReport... cases) throws Exception {
+    return folder().add(SampleNights.report(number, List.of(), cases)).tracked().findings();
+  }
+
+  @Test
+  void stays_small_and_keeps_the_range_for_a_thousand_nights() throws Exception {
+    night(0, passed(50));
+    for (int number = 1; number < 1000; number++) {
+      night(number, failed(shrunk(MISSING, "kill")));
+    }
+
+    assertEquals(
+        "introduced in c0..c1", new FindingText(folder().read().findings().getFirst()).commits());
+    assertTrue(Folders.files(path).stream().mapToLong(it -> it.toFile().length()).sum() < 30_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "02643819/scenario.json, NEW",
+    "02643819/README.md, NEW",
+    "02643819/finding.json, NEW",
+    "nights.json, KNOWN"
+  })
+  void opens_after_a_job_has_stopped_in_any_write(String file, FindingStatus next)
+      throws Exception {
+    night(1, failed(seen(CRASH)));
+    Path draft = path.resolve(file).resolveSibling("." + Path.of(file).getFileName() + ".tmp");
+    Files.createDirectories(draft);
+    assertThrows(FileAccessException.class, () -> night(2, failed(UNSYNCED)));
+    Files.delete(draft);
+    Files.writeString(draft, "{\"schemaVer");
+
+    assertEquals(
+        List.of(next, FindingStatus.KNOWN),
+        night(3, failed(UNSYNCED)).stream().map(TrackedFinding::status).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<<<<<<< HEAD", "{}", "{\"schemaVersion\": 2}"})
+  void with_a_damaged_file_is_refused_and_left_as_it_is(String content) throws Exception {
+    night(1, failed(UNSYNCED));
+    Path file = Files.writeString(path.resolve("02643819/finding.json"), content);
+
+    BadArguments refusal = assertThrows(BadArguments.class, () -> night(2, failed(UNSYNCED)));
+    assertTrue(refusal.getMessage().contains(file.toString()), refusal::getMessage);
+    assertEquals(content, Files.readString(file));
+  }
+
+  @Test
+  void has_no_path_of_this_machine() throws Exception {
+    night(
+        1,
+        failed(
+            new Sighting(
+                CRASH, "no /users/7 in " + path + "/log", List.of(), false, Optional.empty())));
+
+    assertEquals("no /users/7 in log", folder().read().findings().getFirst().example().why());
+  }
+
+  @Test
+  void has_one_folder_for_findings_that_were_joined() throws Exception {
+    night(1, failed(seen(MISSING, "kill", "power-loss")));
+    night(2, failed(UNSYNCED));
+
+    assertEquals(List.of(path.resolve("02643819")), RunFolder.foldersIn(path));
+  }
+}

@@ -1,0 +1,249 @@
+package minos.suite.triage;
+
+import static minos.suite.triage.SampleNights.CRASH;
+import static minos.suite.triage.SampleNights.MISSING;
+import static minos.suite.triage.SampleNights.failed;
+import static minos.suite.triage.SampleNights.passed;
+import static minos.suite.triage.SampleNights.replays;
+import static minos.suite.triage.SampleNights.run;
+import static minos.suite.triage.SampleNights.seen;
+import static minos.suite.triage.SampleNights.shrunk;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.outcome.stack.Signature;
+import minos.quarantine.Quarantine;
+import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.SampleCases;
+import minos.suite.SuiteReport;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.Sighting;
+import minos.suite.finding.Symptom;
+import minos.suite.finding.TrackedFinding;
+import minos.suite.report.FindingText;
+import minos.suite.report.HtmlSummary;
+import minos.suite.report.IssueText;
+import minos.suite.report.MarkdownSummary;
+import minos.suite.report.SuiteJson;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A finding over the nights")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class TriageTest {
+  private static final Sighting UNSYNCED = shrunk(MISSING, "power-loss");
+  private static final Sighting FORGETS = shrunk(MISSING, "kill");
+
+  private final List<Quarantine> quarantine = new ArrayList<>();
+  private FindingMemory memory = FindingMemory.EMPTY;
+  private SuiteReport last = SampleCases.suite();
+  private int nights;
+
+  /**
+   * Goes through {@code suite.json}, as the report of a shard does. Returns a line for each
+   * finding.
+   */
+  private String night(CaseReport... cases) {
+    SuiteReport stored =
+        SuiteJson.read(
+            "suite.json", SuiteJson.of(SampleNights.report(++nights, quarantine, cases)));
+    Triage.Result result = Triage.of(memory, stored, Optional.of("found"));
+    memory = result.memory();
+    last = result.report();
+    return last.tracked().findings().stream()
+        .map(it -> it.status().label() + " " + it.key().inWords())
+        .collect(Collectors.joining("; "));
+  }
+
+  private void accept(Sighting finding) {
+    accept(new Quarantine.OneFinding(finding.key().fingerprint(), Optional.empty()));
+  }
+
+  private void accept(Quarantine.Target target) {
+    quarantine.add(
+        new Quarantine(target, "storage", "#1", LocalDate.parse("2026-12-31"), "n.yaml:9"));
+  }
+
+  private int exitCode() {
+    return last.verdict().exitCode();
+  }
+
+  private FindingText first() {
+    return new FindingText(last.tracked().findings().getFirst());
+  }
+
+  @Test
+  void keeps_the_fingerprint_that_people_have_pasted_into_their_files() {
+    assertEquals("02643819", UNSYNCED.key().fingerprint());
+    assertEquals(CRASH.signature().fingerprint(), shrunk(CRASH, "kill").key().fingerprint());
+  }
+
+  @Test
+  void is_new_then_known_then_gone_once_and_returns_in_spite_of_its_quarantine() {
+    assertEquals(
+        "new missing write after kill",
+        night(failed(FORGETS), failed(seen(MISSING, "pause", "power-loss"))));
+    assertEquals(
+        "known missing write after kill",
+        night(replays(FORGETS, 1, run(seen(MISSING, "kill"))), passed(1)));
+    assertEquals(1, exitCode());
+    accept(FORGETS);
+    night(replays(FORGETS, 1, run(seen(MISSING, "kill"))), passed(1));
+    assertEquals(0, exitCode());
+    assertEquals("known missing write after kill", night(replays(FORGETS, 3, run()), passed(1)));
+    assertEquals("gone missing write after kill", night(replays(FORGETS, 1, run()), passed(1)));
+    assertEquals("█▄▄·· fixed in c3..c5", first().picture() + " " + first().commits());
+    assertEquals("", night(passed(1)));
+    assertEquals("returned missing write after kill", night(failed(FORGETS)));
+    assertEquals("introduced in c5..c7", first().commits());
+    assertEquals(1, exitCode());
+  }
+
+  @Test
+  void is_not_gone_because_its_replays_were_unknown() {
+    night(failed(UNSYNCED));
+
+    assertEquals(
+        "known missing write after power-loss",
+        night(
+            replays(UNSYNCED, 9, SampleCases.attempt(CaseRunResult.Ending.UNKNOWN, "slow")),
+            passed(50)));
+    assertEquals("not tested", first().rate());
+    assertEquals(0, exitCode());
+  }
+
+  @Test
+  void in_quarantine_hides_no_failure_without_its_trigger() {
+    night(failed(UNSYNCED));
+    accept(UNSYNCED);
+
+    assertEquals(
+        "new missing write, trigger unknown; known missing write after power-loss",
+        night(failed(seen(MISSING, "kill"))));
+    assertEquals(1, exitCode());
+  }
+
+  @Test
+  void in_quarantine_hides_no_crash_in_the_same_run() {
+    accept(UNSYNCED);
+    night(failed(seen(MISSING, "power-loss"), seen(CRASH, "power-loss")));
+
+    assertEquals("It had a crash: KeyError, in recover", last.bad().getFirst().reason());
+  }
+
+  @Test
+  void in_quarantine_hides_nothing_once_its_scenario_passes() {
+    night(failed(UNSYNCED));
+    accept(UNSYNCED);
+
+    assertEquals(
+        "new missing write, trigger unknown; gone missing write after power-loss",
+        night(replays(UNSYNCED, 4, run()), failed(seen(MISSING, "partition", "power-loss"))));
+    assertEquals(1, exitCode());
+  }
+
+  @Test
+  void in_quarantine_is_recognized_and_left_out_without_a_memory_until_that_expires() {
+    accept(UNSYNCED);
+    night(failed(seen(MISSING, "kill", "pause", "power-loss")));
+
+    assertEquals(0, exitCode());
+    assertEquals(
+        List.of(List.of("power-loss")),
+        new FindingMatcher(FindingMemory.EMPTY, last).quarantinedTriggers("raft-kv"));
+    assertTrue(last.notTested().toString().contains("power-loss: left out"));
+    nights = 100;
+    night(failed(seen(MISSING, "power-loss")));
+    assertEquals(1, exitCode());
+  }
+
+  @Test
+  void is_not_covered_by_the_description_of_another_store() {
+    accept(new Quarantine.OneFinding(UNSYNCED.key().fingerprint(), Optional.of("other")));
+    night(failed(UNSYNCED));
+
+    assertEquals(1, exitCode());
+  }
+
+  @Test
+  void of_two_stores_is_two() {
+    night(
+        failed(seen(CRASH)),
+        failed(seen(new Symptom("other", CRASH.kind(), CRASH.signature(), false))));
+
+    assertEquals(2, memory.findings().stream().map(TrackedFinding::fingerprint).distinct().count());
+  }
+
+  @Test
+  void gets_one_warning_if_a_quarantine_of_cases_covers_it() {
+    accept(new Quarantine.Cases("*kill*"));
+    night(failed(seen(CRASH)));
+    assertEquals(1, last.tracked().warnings().size());
+    night(passed(1));
+    night(failed(seen(CRASH)));
+    assertEquals(List.of(), last.tracked().warnings());
+    assertEquals(0, exitCode());
+  }
+
+  @Test
+  void that_is_shrunk_a_night_later_keeps_its_history_but_not_its_quarantine() {
+    Sighting raw = seen(MISSING, "pause", "power-loss");
+    night(failed(raw));
+    accept(raw);
+
+    assertEquals("known missing write after kill", night(failed(FORGETS), failed(raw)));
+    assertEquals(1, memory.findings().size());
+    assertEquals("since c1 or earlier", first().commits());
+    assertEquals(1, exitCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, 1, introduced in c7..c11",
+    "kill, 4, since c11 or earlier",
+    "pause, 1, since c11 or earlier"
+  })
+  void has_a_range_that_goes_back_until_enough_runs_with_its_trigger_have_passed(
+      String trigger, int passedTonight, String range) {
+    IntStream.range(0, 10).forEach(any -> night(passed(6)));
+    night(failed(shrunk(MISSING, trigger)), passed(passedTonight));
+
+    assertEquals(range, first().commits());
+  }
+
+  @Test
+  void counts_a_night_once_if_it_is_merged_twice() {
+    night(failed(UNSYNCED), passed(3));
+    FindingMemory once = memory;
+    nights--;
+    night(failed(UNSYNCED), passed(3));
+
+    assertEquals(once, memory);
+  }
+
+  @Test
+  void has_what_a_server_printed_only_as_text() {
+    String printed = "```\n@all <img src=x> |";
+    night(
+        failed(
+            seen(new Symptom("raft-kv", CRASH.kind(), new Signature(printed, List.of()), false))));
+
+    String issue = IssueText.of(memory.findings().getFirst(), "found");
+    assertTrue(issue.contains(printed), issue);
+    assertFalse(issue.replaceAll("(?s)````text.*?````", "").contains("@all"), issue);
+    assertFalse(HtmlSummary.of(last, "").contains("<img"));
+    assertTrue(MarkdownSummary.of(last).contains("````crash: ``` @all <img src=x> \\|````"));
+  }
+}
