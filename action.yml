@@ -23,6 +23,9 @@ inputs:
   report:
     description: "The folder of the report, and the name of the artifact that keeps it, with - for each /. A name that is taken gets a suffix."
     default: minos-report
+  issues:
+    description: "true to keep an issue for each finding after a scheduled run. The job needs the permission issues: write."
+    default: "false"
 runs:
   using: composite
   steps:
@@ -56,6 +59,13 @@ runs:
           done
           echo "$MINOS_SOURCE" >> "$GITHUB_PATH"
         fi
+    # Jobs that name the same program share their findings, so the gate knows those of the nights.
+    - name: Restore the findings
+      uses: actions/cache/restore@v4
+      with:
+        path: .minos-findings
+        key: minos-findings-${{ inputs.system }}-${{ inputs.program }}-${{ github.run_id }}-${{ steps.artifact.outputs.suffix }}
+        restore-keys: minos-findings-${{ inputs.system }}-${{ inputs.program }}-
     - name: Test the store
       shell: bash
       env:
@@ -68,6 +78,7 @@ runs:
       run: |
         options=(--system "$MINOS_SYSTEM" --report "$MINOS_REPORT")
         if [ -n "$MINOS_PROGRAM" ]; then options+=(--program "$MINOS_PROGRAM"); fi
+        if [[ $MINOS_OPTIONS != *--findings* ]]; then options+=(--findings .minos-findings); fi
         minos suite "$MINOS_SUITE" "${options[@]}" $MINOS_OPTIONS
     - name: Keep the report
       id: keep
@@ -84,3 +95,16 @@ runs:
       with:
         name: ${{ steps.artifact.outputs.name }}-${{ github.job }}-${{ strategy.job-index }}-${{ steps.artifact.outputs.suffix }}
         path: ${{ inputs.report }}
+    - name: Save the findings
+      if: always() && github.event_name == 'schedule'
+      uses: actions/cache/save@v4
+      with:
+        path: .minos-findings
+        key: minos-findings-${{ inputs.system }}-${{ inputs.program }}-${{ github.run_id }}-${{ steps.artifact.outputs.suffix }}
+    - name: Keep an issue for each finding
+      if: always() && github.event_name == 'schedule' && inputs.issues == 'true'
+      shell: bash
+      env:
+        GH_TOKEN: ${{ github.token }}
+        MINOS_SOURCE: ${{ github.action_path }}
+      run: GH_REPO=$GITHUB_REPOSITORY bash "$MINOS_SOURCE/docs/ci/github-issues.sh" .minos-findings

@@ -8,6 +8,7 @@ on:
 env:
   MINOS_VERSION: "0.5.0"
   MINOS_URL: https://files.example.com/minos # the folder that has your copy of the release
+  MINOS_ISSUES: "false" # true: keep an issue for each finding
 jobs:
   gate:
     if: github.event_name == 'pull_request'
@@ -20,7 +21,9 @@ jobs:
           mkdir -p .minos
           curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
           echo "$PWD/.minos/bin" >> "$GITHUB_PATH"
-      - run: minos suite store-gate --system exec --program minos.yaml --report minos-report
+      - uses: actions/cache/restore@v4
+        with: { path: minos-findings, key: "minos-findings-${{ github.run_id }}-${{ github.run_attempt }}", restore-keys: minos-findings- }
+      - run: minos suite store-gate --system exec --program minos.yaml --findings minos-findings --report minos-report
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: minos-report, path: minos-report }
@@ -38,13 +41,16 @@ jobs:
           mkdir -p .minos
           curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
           echo "$PWD/.minos/bin" >> "$GITHUB_PATH"
-      - run: minos suite store-night --system exec --program minos.yaml --budget 5h --shard ${{ matrix.shard }}/4 --night ${{ github.run_number }} --report minos-report
+      - uses: actions/cache/restore@v4
+        with: { path: minos-findings, key: "minos-findings-${{ github.run_id }}-${{ github.run_attempt }}", restore-keys: minos-findings- }
+      - run: minos suite store-night --system exec --program minos.yaml --budget 5h --shard ${{ matrix.shard }}/4 --night ${{ github.run_number }} --findings minos-findings --report minos-report
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: "shard-${{ matrix.shard }}", path: minos-report }
   answer:
     if: always() && github.event_name == 'schedule'
     needs: night
+    permissions: { issues: write } # only for MINOS_ISSUES
     runs-on: ubuntu-latest
     steps:
       - uses: actions/download-artifact@v4
@@ -53,7 +59,15 @@ jobs:
           mkdir -p .minos
           curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
           echo "$PWD/.minos/bin" >> "$GITHUB_PATH"
-      - run: minos merge shards/* --results merged --report minos-report
+      - uses: actions/cache/restore@v4
+        with: { path: minos-findings, key: "minos-findings-${{ github.run_id }}-${{ github.run_attempt }}", restore-keys: minos-findings- }
+      - run: minos merge shards/* --results merged --findings minos-findings --report minos-report
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: minos-report, path: minos-report }
+      - uses: actions/cache/save@v4
+        if: always()
+        with: { path: minos-findings, key: "minos-findings-${{ github.run_id }}-${{ github.run_attempt }}" }
+      - run: bash .minos/docs/ci/github-issues.sh minos-findings
+        if: always() && env.MINOS_ISSUES == 'true'
+        env: { GH_TOKEN: "${{ github.token }}", GH_REPO: "${{ github.repository }}" }

@@ -8,6 +8,8 @@ variables:
   MINOS_URL: https://files.example.com/minos # the folder that has your copy of the release
 
 default:
+  # All jobs read the findings of the nights; unprotect shares them with merge requests.
+  cache: { key: minos-findings, paths: [minos-findings], unprotect: true, policy: pull }
   before_script:
     - mkdir -p .minos
     - curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
@@ -18,7 +20,7 @@ gate:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   timeout: 20 minutes
   script:
-    - minos suite store-gate --system exec --program minos.yaml --report minos-report
+    - minos suite store-gate --system exec --program minos.yaml --findings minos-findings --report minos-report
   artifacts:
     when: always
     paths: [minos-report]
@@ -31,7 +33,7 @@ night:
   timeout: 3 hours # the limit of the hosted runners of GitLab.com
   retry: { max: 1, exit_codes: [255] }
   script:
-    - minos suite store-night --system exec --program minos.yaml --budget 150m --night $CI_PIPELINE_IID --shard auto --report shard-$CI_NODE_INDEX
+    - minos suite store-night --system exec --program minos.yaml --budget 150m --night $CI_PIPELINE_IID --shard auto --findings minos-findings --report shard-$CI_NODE_INDEX
   artifacts:
     when: always
     paths: [shard-*]
@@ -42,8 +44,9 @@ answer:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
   needs: [night]
+  cache: { key: minos-findings, paths: [minos-findings], unprotect: true, when: always }
   script:
-    - minos merge shard-* --results merged --report minos-report
+    - minos merge shard-* --results merged --findings minos-findings --report minos-report
   artifacts:
     when: always
     paths: [minos-report]

@@ -43,10 +43,10 @@ class CiFilesTest {
   private static final Path CI = Path.of("..", "docs", "ci");
 
   private static final Set<String> GITHUB_JOB =
-      Set.of("if", "needs", "runs-on", "timeout-minutes", "strategy", "steps");
-  private static final Set<String> GITHUB_STEP = Set.of("if", "uses", "with", "run");
+      Set.of("if", "needs", "permissions", "runs-on", "timeout-minutes", "strategy", "steps");
+  private static final Set<String> GITHUB_STEP = Set.of("if", "uses", "with", "run", "env");
   private static final Set<String> GITLAB_JOB =
-      Set.of("rules", "timeout", "script", "artifacts", "parallel", "retry", "needs");
+      Set.of("rules", "timeout", "script", "artifacts", "parallel", "retry", "needs", "cache");
 
   @Test
   void have_only_keys_that_GitHub_Actions_knows_and_jobs_that_are_there() throws IOException {
@@ -60,7 +60,7 @@ class CiFilesTest {
       for (JsonNode step : job.path("steps")) {
         assertTrue(GITHUB_STEP.containsAll(keys(step)), step::toString);
         assertTrue(step.has("run") != step.has("uses"), step::toString);
-        assertTrue(step.path("uses").asText("actions/x@v1").matches("actions/[a-z-]+@v\\d+"));
+        assertTrue(step.path("uses").asText("actions/x@v1").matches("actions/[a-z/-]+@v\\d+"));
       }
     }
   }
@@ -122,6 +122,7 @@ class CiFilesTest {
     CiMachine.Result answer = machine.run(install + lines(pipeline.at("/answer/script")), shard);
     assertEquals(0, answer.code(), answer::output);
     assertTrue(answer.output().contains("quick: VALID: 1 passed"), answer::output);
+    assertTrue(machine.has("minos-findings/nights.json"));
     assertTrue(machine.has("minos-report/index.html") && machine.has("minos-report/junit.xml"));
   }
 
@@ -193,7 +194,7 @@ class CiFilesTest {
           .properties()
           .forEach(entry ->
               variables.put(entry.getKey(), filled(entry.getValue().asText(), inputs, folder)));
-      script.append(run(step));
+      script.append(step.has("if") ? "" : run(step));
     }
 
     CiMachine.Result result = machine.run(script.toString(), variables);
@@ -205,7 +206,7 @@ class CiFilesTest {
         "name=build-minos-report", Files.readAllLines(folder.resolve("outputs")).getFirst());
     assertEquals("artifact", action.at("/runs/steps/0/id").asText());
     assertEquals(
-        "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/3/with/name").asText());
+        "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/4/with/name").asText());
   }
 
   @ParameterizedTest
@@ -244,12 +245,12 @@ class CiFilesTest {
     JsonNode steps =
         new YAMLMapper().readTree(Path.of("..", "action.yml").toFile()).at("/runs/steps");
 
-    assertTrue(steps.at("/3/continue-on-error").asBoolean());
+    assertTrue(steps.at("/4/continue-on-error").asBoolean());
     assertEquals(
-        "always() && steps.%s.outcome == 'failure'".formatted(steps.at("/3/id").asText()),
-        steps.at("/4/if").asText());
-    assertEquals(steps.at("/3/with/path"), steps.at("/4/with/path"));
-    assertTrue(steps.at("/4/with/name").asText().endsWith("${{ steps.artifact.outputs.suffix }}"));
+        "always() && steps.%s.outcome == 'failure'".formatted(steps.at("/4/id").asText()),
+        steps.at("/5/if").asText());
+    assertEquals(steps.at("/4/with/path"), steps.at("/5/with/path"));
+    assertTrue(steps.at("/5/with/name").asText().endsWith("${{ steps.artifact.outputs.suffix }}"));
   }
 
   /** GitHub's expressions, as far as the action has any. */
@@ -259,6 +260,7 @@ class CiFilesTest {
         Matcher.quoteReplacement(
             switch (found.group(1)) {
               case "runner.temp" -> folder.resolve("temp").toString();
+              case "github.token" -> "none";
               case "github.action_path" -> folder.toString();
               default ->
                   Objects.requireNonNull(
