@@ -104,12 +104,11 @@ public record RecordedFailure(
   }
 
   /**
-   * @param keepsOnlyClass whether any symptom of its {@linkplain Finding#symptomClass class} will
-   *     do
+   * @param isForSuite whether any symptom of its class will do, and no pause may replace a kill
    * @param files receives the failed runs
    */
   public Shrunk shrink(
-      boolean keepsOnlyClass,
+      boolean isForSuite,
       TemporaryResultsFolder files,
       ShrinkDeadline deadline,
       RealTrials.Listener progress) {
@@ -121,7 +120,7 @@ public record RecordedFailure(
             system,
             files,
             wanted,
-            keepsOnlyClass,
+            isForSuite,
             new ConcurrentSkipListMap<>());
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
@@ -135,7 +134,7 @@ public record RecordedFailure(
     Shrinker shrinker =
         new Shrinker(
             whole.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {});
-    RunSchedule unused = shrinker.run();
+    RunSchedule unused = (isForSuite ? shrinker.withoutNewPauses() : shrinker).run();
     boolean isComplete = !trials.isOver();
     return new Shrunk(
         trials.result(), trials.count(), isComplete, shrinker.hasMinimalGroups(), setting.others());

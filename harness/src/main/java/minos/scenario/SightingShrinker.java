@@ -79,6 +79,7 @@ public record SightingShrinker(
             (what, before, after, runs) -> {});
     Test test =
         shrinker
+            .withoutNewPauses()
             .run()
             .toTest(recorded.info().test())
             .checkingNodes(found.failing().detector() != BugDetector.HISTORY);

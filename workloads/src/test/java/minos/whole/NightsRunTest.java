@@ -82,7 +82,7 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
   void shrink_a_bug_and_look_behind_it_and_see_its_fix_in_shards() throws Exception {
     String first = minos(1, "suite", simulated(", flaw: RD01", ""));
     assertHas(first, "findings: 1 new new");
-    assertHas(first, "missing write after partition");
+    assertHas(first, "missing write after network");
 
     String second = minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first)));
     assertHas(second, "6 passed, 1 quarantined");

@@ -1,31 +1,26 @@
 package minos.fault;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the types of faults that show the same bugs. A group is a family, except that all ways to
- * end a server are either {@code kill} or {@code power-loss}, and that each fault of a description
- * is a group of its own. The names are a part of fingerprints, so they never change.
+ * Groups the types of faults that show the same bugs. Most families are a group, and so is each
+ * fault of a description. The names are a part of fingerprints, so they never change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();
   public static final String POWER_LOSS = BuiltInFaultType.POWER_LOSS.label();
 
-  /** What a group does besides: a power loss also kills, and a partition also delays packets. */
-  private static final Map<String, String> WEAKER =
-      Map.of(
+  private static final String NETWORK = "network";
+
+  /** The groups that kill a server, and do more. */
+  private static final Set<String> STRONGER_THAN_KILL =
+      Set.of(
           POWER_LOSS,
-          KILL,
           Fault.Family.DISK.label(),
-          KILL,
           Fault.Family.WIPE.label(),
-          KILL,
-          Fault.Family.UPGRADE.label(),
-          KILL,
-          Fault.Family.PARTITION.label(),
-          Fault.Family.PACKETS.label());
+          Fault.Family.UPGRADE.label());
 
   private FaultGroups() {}
 
@@ -35,6 +30,10 @@ public final class FaultGroups {
     }
     if (type == BuiltInFaultType.STALL_AT_CALL) {
       return Fault.Family.PAUSE.label();
+    }
+    // To a node, packets that are late or lost look like a short partition.
+    if (type.family().has(FamilyTrait.OF_LINKS)) {
+      return NETWORK;
     }
     if (type.family() == Fault.Family.CRASH) {
       return KILL;
@@ -49,6 +48,13 @@ public final class FaultGroups {
 
   /** A group, and the one whose bugs it shows, too. */
   public static List<String> withWeaker(String group) {
-    return Stream.concat(Stream.of(group), Stream.ofNullable(WEAKER.get(group))).toList();
+    return STRONGER_THAN_KILL.contains(group) ? List.of(group, KILL) : List.of(group);
+  }
+
+  /** {@code kill} and the faults of a description name themselves; {@code disk} needs a noun. */
+  public static String inWords(String group) {
+    return Set.of(NETWORK, "clock", "disk", "members", "resources").contains(group)
+        ? group + " faults"
+        : group;
   }
 }

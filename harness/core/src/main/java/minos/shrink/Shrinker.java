@@ -42,6 +42,7 @@ public final class Shrinker {
   private final Listener progress;
   private RunSchedule current;
   private int seeds = 1;
+  private boolean triesPauses = true;
   private boolean hasMinimalGroups;
 
   /** Called after each successful reduction. */
@@ -69,6 +70,15 @@ public final class Shrinker {
     this.tellsWhoLeads = tellsWhoLeads;
     this.fixedNodes = fixedNodes;
     this.progress = progress;
+  }
+
+  /**
+   * Tries no pause in place of a kill. A suite needs that: a known bug that pauses show would make
+   * such a run fail, and so take the blame for a new one.
+   */
+  public Shrinker withoutNewPauses() {
+    triesPauses = false;
+    return this;
   }
 
   /** Returns the smallest schedule that was found. */
@@ -122,7 +132,7 @@ public final class Shrinker {
     } else {
       faultsOfScenario();
     }
-    firstOf(WeakerFaults.of(current), seeds);
+    firstOf(WeakerFaults.of(current, triesPauses), seeds);
     firstOf(trials.likelyCauses(), seeds);
     if (tellsWhoLeads) {
       roles();

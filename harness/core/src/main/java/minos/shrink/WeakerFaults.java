@@ -101,11 +101,12 @@ public final class WeakerFaults {
   }
 
   /** The schedule once for each replacement that changes it. */
-  static List<Reduction> of(RunSchedule schedule) {
+  static List<Reduction> of(RunSchedule schedule, boolean triesPauses) {
     List<Reduction> weaker = new ArrayList<>();
     for (Replacement replacement : ALL) {
       List<FaultScript.Entry> faults = schedule.faults().stream().map(replacement::in).toList();
-      if (!faults.equals(schedule.faults())) {
+      if (!faults.equals(schedule.faults())
+          && (triesPauses || replacement.weak() != BuiltInFaultType.PAUSE)) {
         weaker.add(
             new Reduction(
                 replacement.weak().label() + " for " + replacement.strong().label(),

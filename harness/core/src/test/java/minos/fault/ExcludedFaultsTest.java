@@ -25,8 +25,7 @@ class ExcludedFaultsTest {
   @Test
   void keeps_the_weaker_ones_and_removes_the_stronger() {
     assertEquals(List.of("kill"), groups("kill,power-loss-torn,power-loss-at-call,-power-loss"));
-    assertEquals(
-        List.of("clock", "members", "packets", "partition", "pause"), groups("available,-kill"));
+    assertEquals(List.of("clock", "members", "network", "pause"), groups("available,-kill"));
   }
 
   @ParameterizedTest

@@ -2,6 +2,8 @@ package minos.suite.finding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.fault.FaultGroups;
 import minos.outcome.stack.Signature;
 
 /**
@@ -35,7 +37,12 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
     return symptom.inWords()
         + trigger
             .map(groups ->
-                groups.isEmpty() ? " without a fault" : " after " + String.join(" + ", groups))
+                groups.isEmpty()
+                    ? " without a fault"
+                    : " after "
+                        + groups.stream()
+                            .map(FaultGroups::inWords)
+                            .collect(Collectors.joining(" + ")))
             .orElse(isProvisional() ? ", trigger unknown" : "");
   }
 }

@@ -2,6 +2,8 @@ package minos.suite.finding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.fault.FaultGroups;
 import minos.quarantine.Quarantine;
 
 /**
@@ -47,6 +49,10 @@ public record FindingSummary(
         ? "other bugs that show as '%s': they would count as the quarantined %s"
             .formatted(finding.key().symptom().inWords(), finding.fingerprint())
         : "%s: left out where a case has other faults, to look behind the quarantined %s"
-            .formatted(String.join(" together with ", trigger), finding.fingerprint());
+            .formatted(
+                trigger.stream()
+                    .map(FaultGroups::inWords)
+                    .collect(Collectors.joining(" together with ")),
+                finding.fingerprint());
   }
 }

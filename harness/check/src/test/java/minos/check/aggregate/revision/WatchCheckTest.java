@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.aggregate.AggregateChecks;
 import minos.history.History;
 import minos.history.Op;
@@ -77,6 +80,17 @@ class WatchCheckTest {
 
     assertEquals(Validity.INVALID, verdict.validity(), verdict::toString);
     assertTrue(String.join("", verdict.reasons()).contains(reason), verdict::toString);
+  }
+
+  @Test
+  void names_each_anomaly_of_a_history() throws Exception {
+    Verdict verdict = check(HISTORY.replace("[4],[5,", "[2],[5,").replace("6,\"at\"", "3,\"at\""));
+
+    assertEquals(
+        Set.of("progress that goes back", "a revision that goes back"),
+        Verdicts.counterexamples(verdict)
+            .map(it -> it.certificate().rule())
+            .collect(Collectors.toSet()));
   }
 
   /** One operation after the other; one without a result has an unknown outcome. */
