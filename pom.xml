@@ -67,6 +67,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <groovy.version>5.1.3</groovy.version>
+    <grpc.version>1.82.2</grpc.version>
     <h2.version>2.3.232</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpcore.version>5.3.6</httpcore.version>
@@ -81,8 +82,10 @@
     <logback.version>1.6.6</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <wire.version>7.2.2</wire.version>
     <!-- google-java-format, called by SourceStyleTest, reads javac's own syntax trees. -->
     <test.exports>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
@@ -169,6 +172,42 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-okhttp</artifactId>
+        <version>${grpc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.android</groupId>
+            <artifactId>annotations</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>animal-sniffer-annotations</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java-util</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Only its parser of .proto files, without the generators of code. -->
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.palantir.javapoet</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>

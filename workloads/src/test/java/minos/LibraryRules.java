@@ -66,6 +66,16 @@ class LibraryRules {
           .because("minos.log must not depend on the back end of a user's project; use MinosLog");
 
   @ArchTest
+  static final ArchRule one_package_sees_gRPC =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("minos.store.grpc")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.grpc..", "com.google..", "com.squareup..")
+          .because("other stores must not load these libraries");
+
+  @ArchTest
   static final ArchRule only_docker_sees_containers =
       noClasses()
           .that()

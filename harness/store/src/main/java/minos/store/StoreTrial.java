@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
@@ -202,7 +203,7 @@ public record StoreTrial(StoreDescription store) {
       List<String> ofClients = new ArrayList<>(cluster.roles().clientNodes());
       Optional<String> leader = cluster.leader().filter(ofClients::contains);
       ofClients.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
-      Asker asker = new Asker(places, keys, listener);
+      Asker asker = new Asker(places, keys, listener, new AtomicInteger());
       Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
       Optional<String> serving =
           probe.isEmpty() ? Optional.empty() : asker.firstSuccess(ofClients, probe.get());
@@ -249,7 +250,8 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /** Performs steps at the nodes of a running cluster. */
-  private record Asker(ClusterPlaceholders places, RunKeys keys, Listener listener) {
+  private record Asker(
+      ClusterPlaceholders places, RunKeys keys, Listener listener, AtomicInteger requestIds) {
     /** A new cluster may need several rounds to elect its first leader. */
     private static final int ELECTIONS = 5;
 
@@ -334,7 +336,18 @@ public record StoreTrial(StoreDescription store) {
     }
 
     private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
-      StoreTrialClient.Exchange exchange = client.ask(keys.sent(step.op()));
+      Op op = keys.sent(step.op());
+      StoreTrialClient.Exchange exchange =
+          client.ask(
+              new Op(
+                  requestIds.incrementAndGet(),
+                  op.time(),
+                  op.process(),
+                  op.type(),
+                  op.f(),
+                  op.key(),
+                  op.value(),
+                  op.extra()));
       Completion completion = keys.received(step.op(), exchange.completion());
       Secrets secrets = places.store().source().secrets();
       return new Step(

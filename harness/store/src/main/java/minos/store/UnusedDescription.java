@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
@@ -17,9 +18,23 @@ import minos.untested.NotTested.Kind;
 /** Finds the operations and services of a description that a workload does not use. */
 record UnusedDescription(StoreDescription store, String workload) {
   List<NotTested> entries() {
-    return Stream.of(operations(), store.leftOut().stream(), lateRepeats())
+    return Stream.of(openQuestions(), operations(), store.leftOut().stream(), lateRepeats())
         .flatMap(entries -> entries)
         .toList();
+  }
+
+  private Stream<NotTested> openQuestions() {
+    String mark = "# " + StoreDescription.OPEN;
+    List<String> lines = store.source().text().lines().toList();
+    return IntStream.range(0, lines.size())
+        .filter(at -> lines.get(at).contains(mark))
+        .mapToObj(at ->
+            new NotTested(
+                Kind.OPERATIONS,
+                Importance.HIGH,
+                "the open question in %s:%d".formatted(store.source().file(), at + 1),
+                lines.get(at).split(mark, 2)[1],
+                "answer it, and remove the comment"));
   }
 
   private Stream<NotTested> operations() {

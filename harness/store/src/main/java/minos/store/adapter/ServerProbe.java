@@ -173,7 +173,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
         .or(() -> read)
         .ifPresent(call -> {
           Map<String, String> values = values(call.request(), node);
-          values.putAll(Map.of("key", "0", "value", "null"));
+          values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
           RequestResult ignored = sender.ask(call.request(), values, PATIENCE);
         });
   }

@@ -37,6 +37,9 @@ public record StoreDescription(
     List<NotTested> leftOut,
     ForSuites forSuites) {
 
+  /** Begins a comment with a question that {@code minos init} could not answer. */
+  public static final String OPEN = "OPEN: ";
+
   /**
    * The keys that only suites read.
    *

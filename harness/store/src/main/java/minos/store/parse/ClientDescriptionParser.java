@@ -70,7 +70,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
         driver,
         connection,
         workloads(),
-        RequestDescriptionParser.question(root, STATE, places.ofServer("key")));
+        context.requests().question(root, STATE, places.ofServer("key")));
   }
 
   private Map<String, RequestDescription> calls() {
@@ -86,7 +86,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
       YamlFields part, Collection<String> names, Map<String, RequestDescription> calls) {
     for (String name : names) {
       Optional<RequestDescription> call =
-          RequestDescriptionParser.operation(part, name, places.ofServer());
+          context.requests().operation(part, name, places.ofServer());
       if (call.isPresent() && root.has(CLIENT)) {
         throw part.error(
             name, "and 'client' cannot be combined; the client carries out all operations");

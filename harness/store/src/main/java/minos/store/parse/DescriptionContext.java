@@ -8,7 +8,8 @@ import java.nio.file.Path;
  * @param store its name
  * @param folder of the file, in which commands run
  */
-record DescriptionContext(String store, Path folder, DescriptionVariables variables) {
+record DescriptionContext(
+    String store, Path folder, DescriptionVariables variables, RequestDescriptionParser requests) {
 
   /** The path of a file that the description names, as short as the working directory allows. */
   Path file(String name) {

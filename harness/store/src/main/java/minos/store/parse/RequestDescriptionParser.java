@@ -1,42 +1,69 @@
 package minos.store.parse;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.store.description.MembershipRequests;
 import minos.store.description.MembershipRequests.Change;
+import minos.store.grpc.GrpcClient;
+import minos.store.grpc.GrpcMethod;
+import minos.store.grpc.ProtoFiles;
 import minos.store.request.AnswerPattern;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
 import minos.store.request.TextTemplate;
+import minos.text.ClosestMatch;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
-/** Parses the requests in a store description, with the rules for interpreting their answers. */
-final class RequestDescriptionParser {
+/**
+ * Parses the requests in a store description, with the rules for interpreting their answers.
+ *
+ * @param protos empty if gRPC methods come from the reflection of the servers
+ */
+record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   static final String MEMBERS = "members";
 
-  private RequestDescriptionParser() {}
+  static final String PROTO = "proto";
+  private static final String GRPC = "grpc";
+  private static final Pattern GRPC_CALL = Pattern.compile("([^/\\s]+)/([\\w.]+/\\w+)");
+
+  /**
+   * @param folder of the description
+   */
+  static RequestDescriptionParser of(YamlFields root, Path folder) {
+    try {
+      return new RequestDescriptionParser(
+          root.has(PROTO)
+              ? Optional.of(
+                  new ProtoFiles(root.texts(PROTO).stream().map(folder::resolve).toList()))
+              : Optional.empty());
+    } catch (IOException e) {
+      throw root.error(
+          PROTO,
+          "names " + e.getMessage() + ", which cannot be read; name .proto files or their folders");
+    }
+  }
 
   /**
    * Parses the request for an operation; empty if the file has none.
    *
    * @param ofServer the placeholders of the servers that clients talk to
    */
-  static Optional<RequestDescription> operation(
-      YamlFields root, String name, List<String> ofServer) {
+  Optional<RequestDescription> operation(YamlFields root, String name, List<String> ofServer) {
     List<String> known = new ArrayList<>(ofServer);
     known.addAll(StoreOperations.placeholders(name));
-    if (StoreOperations.changes(name)) {
-      known.add(Placeholders.REQUEST_ID);
-    }
+    known.add(Placeholders.REQUEST_ID);
     return call(
         root, name, known, StoreOperations.changes(name), StoreOperations.mayHaveResult(name));
   }
@@ -44,12 +71,12 @@ final class RequestDescriptionParser {
   /**
    * Parses a request for the state of a server, such as {@code leads}; empty if the file has none.
    */
-  static Optional<RequestDescription> question(YamlFields root, String key, List<String> known) {
+  Optional<RequestDescription> question(YamlFields root, String key, List<String> known) {
     return call(root, key, known, false, true);
   }
 
   /** Parses the requests that change the members, or {@code automatic}. */
-  static Optional<MembershipRequests> members(YamlFields root, Placeholders places) {
+  Optional<MembershipRequests> members(YamlFields root, Placeholders places) {
     if (!root.has(MEMBERS)) {
       return Optional.empty();
     }
@@ -80,9 +107,11 @@ final class RequestDescriptionParser {
    * Parses a step of {@code setup}. Its command is a script for the shell that ends at the first
    * command that fails, since the exit code of the last one alone would hide that failure.
    */
-  static RequestDescription step(YamlFields part, List<String> known) {
+  RequestDescription step(YamlFields part, List<String> known) {
     Optional<TextTemplate> script =
-        part.has("http") ? Optional.empty() : Placeholders.template(part, "command", known);
+        part.has("http") || part.has(GRPC)
+            ? Optional.empty()
+            : Placeholders.template(part, "command", known);
     RequestTemplate request =
         script.isPresent()
             ? new RequestTemplate.Command(
@@ -92,13 +121,14 @@ final class RequestDescriptionParser {
         request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
   }
 
-  private static Optional<RequestDescription> call(
+  private Optional<RequestDescription> call(
       YamlFields root, String key, List<String> known, boolean changes, boolean returnsValue) {
     if (!root.has(key)) {
       return Optional.empty();
     }
     YamlFields part = root.part(key);
-    part.requireKnownKeys("http", "headers", "body", "command", "ok", "fail", "absent", "value");
+    part.requireKnownKeys(
+        "http", GRPC, "headers", "body", "command", "ok", "fail", "absent", "value");
     return Optional.of(
         new RequestDescription(
             request(part, known),
@@ -110,7 +140,10 @@ final class RequestDescriptionParser {
             place(part, known)));
   }
 
-  private static RequestTemplate request(YamlFields part, List<String> known) {
+  private RequestTemplate request(YamlFields part, List<String> known) {
+    if (part.has(GRPC)) {
+      return grpc(part, known);
+    }
     Optional<String> command = part.text("command");
     Optional<String> http = part.text("http");
     if (command.isPresent() == http.isPresent()) {
@@ -129,6 +162,29 @@ final class RequestDescriptionParser {
     TextTemplate url = Placeholders.checked(part, "http", words[1], known);
     return new RequestTemplate.Http(
         words[0], url, Placeholders.template(part, "body", known), headers(part));
+  }
+
+  private RequestTemplate grpc(YamlFields part, List<String> known) {
+    if (part.has("http") || part.has("command")) {
+      throw part.error(GRPC, "cannot be combined with 'http' or 'command'; keep one");
+    }
+    String example = "'{address}:{client}/kv.v1.KV/Get'";
+    Matcher call = GRPC_CALL.matcher(part.required(GRPC, example));
+    if (!call.matches()) {
+      throw part.error(GRPC, "is not a call such as " + example);
+    }
+    Optional<GrpcMethod> definition;
+    try {
+      definition = protos.map(files -> files.method(call.group(2)));
+    } catch (IllegalArgumentException e) {
+      throw part.error(GRPC, "cannot be called: " + e.getMessage());
+    }
+    return new RequestTemplate.Grpc(
+        Placeholders.checked(part, GRPC, call.group(1), known),
+        call.group(2),
+        definition,
+        Placeholders.template(part, "body", known),
+        headers(part));
   }
 
   private static Map<String, String> headers(YamlFields part) {
@@ -150,17 +206,27 @@ final class RequestDescriptionParser {
   private static AnswerPattern condition(YamlFields part, String key, YamlNode node) {
     if (node instanceof YamlNode.Scalar) {
       return new AnswerPattern(
-          Optional.of(status(part, key, node.text())), Optional.empty(), Optional.empty());
+          Optional.of(status(part, key, node.text(), part.has(GRPC))),
+          Optional.empty(),
+          Optional.empty());
     }
     YamlFields fields = part.part(key, node);
     fields.requireKnownKeys("status", "has", "lacks");
     return new AnswerPattern(
-        fields.text("status").map(text -> status(fields, "status", text)),
+        fields.text("status").map(text -> status(fields, "status", text, part.has(GRPC))),
         pattern(fields, "has"),
         pattern(fields, "lacks"));
   }
 
-  private static int status(YamlFields part, String key, String text) {
+  private static int status(YamlFields part, String key, String text, boolean isGrpc) {
+    if (isGrpc) {
+      List<String> names = GrpcClient.statuses();
+      int status = text.matches("\\d{1,2}") ? Integer.parseInt(text) : names.indexOf(text);
+      if (status < 0 || status >= names.size()) {
+        throw part.error(key, "has an " + ClosestMatch.unknownMessage("gRPC status", text, names));
+      }
+      return status;
+    }
     if (!text.matches("\\d{1,3}")) {
       throw part.error(
           key,

@@ -278,8 +278,8 @@ record RoleParser(
     RoleDescription.Requests requests =
         new RoleDescription.Requests(
             ready(keys, places),
-            RequestDescriptionParser.question(keys, "leads", places.ofServer()),
-            RequestDescriptionParser.members(keys, places),
+            context.requests().question(keys, "leads", places.ofServer()),
+            context.requests().members(keys, places),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
                 : new FaultCommandParser(keys, places.ofServer()).faults());
@@ -299,15 +299,15 @@ record RoleParser(
   /**
    * The request {@code ready}, also below {@code start}; it may create the cluster of all members.
    */
-  private static Optional<RequestDescription> ready(YamlFields keys, Placeholders places) {
+  private Optional<RequestDescription> ready(YamlFields keys, Placeholders places) {
     for (YamlFields start : keys.parts("start")) {
       start.requireKnownKeys("within", "head-start", "ready", StoreVersionParser.AT_START);
       Optional<RequestDescription> ready =
-          RequestDescriptionParser.question(start, "ready", places.ofCommand(true));
+          context.requests().question(start, "ready", places.ofCommand(true));
       if (ready.isPresent()) {
         return ready;
       }
     }
-    return RequestDescriptionParser.question(keys, "ready", places.ofCommand(true));
+    return context.requests().question(keys, "ready", places.ofCommand(true));
   }
 }

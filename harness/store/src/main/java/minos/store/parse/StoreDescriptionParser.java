@@ -44,7 +44,7 @@ public final class StoreDescriptionParser {
               RoleParser.SERVER_KEYS,
               ComposeSelectionParser.KEYS,
               ClientDescriptionParser.KEYS,
-              List.of("takeover", Promises.KEY, Quarantine.KEY),
+              List.of("takeover", Promises.KEY, Quarantine.KEY, RequestDescriptionParser.PROTO),
               ServerLogFormatParser.KEYS,
               StoreOperations.TOP_LEVEL)
           .flatMap(List::stream)
@@ -59,7 +59,9 @@ public final class StoreDescriptionParser {
     written.requireKnownKeys(KEYS);
     DescriptionVariables variables = DescriptionVariables.parse(written, choices.variables());
     root = written.part("the file", variables.fill(written.file(), written.mapping()));
-    context = new DescriptionContext(name(root), folder, variables);
+    context =
+        new DescriptionContext(
+            name(root), folder, variables, RequestDescriptionParser.of(root, folder));
     compose = ComposeSelectionParser.of(root, context);
     roles = new RoleParser(root, context, compose, choices.counts()).parse();
   }
@@ -186,9 +188,11 @@ public final class StoreDescriptionParser {
             .map(RoleDescription::name)
             .toList();
     for (YamlFields step : root.parts(SETUP)) {
-      step.requireKnownKeys("role", "each", "within", "command", "http", "headers", "body", "ok");
-      if (step.has("ok") && !step.has("http")) {
-        throw step.error("ok", "is only for 'http'; a command succeeds with the exit code 0");
+      step.requireKnownKeys(
+          "role", "each", "within", "command", "http", "grpc", "headers", "body", "ok");
+      if (step.has("ok") && !step.has("http") && !step.has("grpc")) {
+        throw step.error(
+            "ok", "is only for 'http' and 'grpc'; a command succeeds with the exit code 0");
       }
       String name =
           step.text("role").isPresent()
@@ -206,8 +210,9 @@ public final class StoreDescriptionParser {
               step.place(),
               name,
               step.flag("each"),
-              RequestDescriptionParser.step(
-                  step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
+              context
+                  .requests()
+                  .step(step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
               ServerDescriptionParser.duration(step, "within", Duration.ZERO)));
     }
     return steps;

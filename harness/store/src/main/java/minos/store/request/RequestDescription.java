@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changes whether the operation may take effect once the request is sent
  * @param returnsValue whether the answer contains the result
- * @param ok answers that mean success (default: HTTP 2xx or exit code 0)
+ * @param ok answers that mean success (default: HTTP 2xx, gRPC's OK, or exit code 0)
  * @param fail answers that mean that the operation had no effect
  * @param absent answers that mean that the key does not exist
  * @param value where the answer has the value (default: all of it)
@@ -38,8 +38,6 @@ public record RequestDescription(
     List<AnswerPattern> fail,
     List<AnswerPattern> absent,
     Optional<Place> value) {
-  private static final int HTTP_OK = 200;
-  private static final int HTTP_OK_END = 300;
 
   /**
    * The position of a value in an answer: a JSON pointer, or the text around {@link #VALUE}. It may
@@ -68,19 +66,12 @@ public record RequestDescription(
     if (!(said instanceof RequestResult.Answer answer) || anyFits(fail, answer)) {
       return false;
     }
-    return ok.isEmpty() ? isSuccess(answer.status()) : anyFits(ok, answer);
+    return ok.isEmpty() ? request.isSuccess(answer.status()) : anyFits(ok, answer);
   }
 
   /** Whether the answer says that the operation succeeded, or that the key is absent. */
   boolean isUnderstood(RequestResult.Answer answer) {
     return isOk(answer) || anyFits(absent, answer);
-  }
-
-  private boolean isSuccess(int status) {
-    return switch (request) {
-      case RequestTemplate.Http http -> status >= HTTP_OK && status < HTTP_OK_END;
-      case RequestTemplate.Command command -> status == 0;
-    };
   }
 
   private static boolean anyFits(List<AnswerPattern> conditions, RequestResult.Answer answer) {

@@ -19,9 +19,9 @@ public sealed interface RequestResult {
   }
 
   /**
-   * @param status HTTP status, or exit code of a command
+   * @param status of HTTP or gRPC, or exit code of a command
    * @param text body of the response, or standard output
-   * @param errors standard error of a command
+   * @param errors standard error of a command, or the name and the message of a gRPC status
    * @param unframedFrom where a response came from that stated no length, so that it may be cut off
    */
   record Answer(int status, String text, String errors, Optional<URI> unframedFrom)

@@ -11,14 +11,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import minos.cluster.UnreadableAnswerException;
+import minos.store.grpc.GrpcClient;
 import minos.store.http.HttpClientPool;
 import minos.store.http.TlsSettings;
 import minos.time.Polling;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends HTTP requests and runs client commands.
+ * Sends HTTP requests and gRPC calls, and runs client commands.
  *
  * <p>It never repeats a change: the history would not show the retry, and a correct store would
  * look wrong. Its methods block, so they must not run on the event loop.
@@ -39,6 +42,8 @@ public final class RequestSender implements AutoCloseable {
 
   private final CommandRunner commands;
   private final HttpClientPool http;
+  private final Optional<TlsSettings> tls;
+  private @Nullable GrpcClient grpc;
 
   /**
    * @param folder working directory of commands
@@ -46,6 +51,7 @@ public final class RequestSender implements AutoCloseable {
   public RequestSender(Path folder, Optional<TlsSettings> tls) {
     this.commands = new CommandRunner(folder);
     this.http = new HttpClientPool(tls);
+    this.tls = tls;
   }
 
   /**
@@ -66,6 +72,7 @@ public final class RequestSender implements AutoCloseable {
       ExchangeLog log) {
     return switch (request) {
       case RequestTemplate.Http call -> send(call, places, patience, follows, log);
+      case RequestTemplate.Grpc call -> send(call, places, patience, log);
       case RequestTemplate.Command command -> {
         List<String> words = command.words().stream().map(word -> word.fill(places)).toList();
         log.ran(words);
@@ -143,15 +150,48 @@ public final class RequestSender implements AutoCloseable {
         uri = onward.get();
         log.redirected(response.status(), uri);
       }
-    } catch (ConnectException e) {
-      return new RequestResult.NotSent(words(e));
-    } catch (UnreadableAnswerException e) {
-      return new RequestResult.TooLarge(words(e));
-    } catch (SocketTimeoutException e) {
-      return new RequestResult.NoAnswer(silence(patience));
     } catch (IOException | IllegalArgumentException e) {
-      return new RequestResult.NoAnswer(words(e));
+      return failure(e, patience);
     }
+  }
+
+  private RequestResult send(
+      RequestTemplate.Grpc call, Map<String, String> places, Duration patience, ExchangeLog log) {
+    try {
+      String server = call.server().fill(places);
+      Optional<String> body = call.body().map(it -> it.fill(places));
+      log.sent("gRPC", server + "/" + call.method(), body);
+      GrpcClient.Response response =
+          grpc()
+              .send(
+                  new GrpcClient.Call(
+                      server,
+                      call.method(),
+                      call.definition(),
+                      withRequestId(call.headers(), places),
+                      body.orElse("{}")),
+                  patience);
+      return new RequestResult.Answer(response.status(), response.json(), response.error());
+    } catch (IOException | IllegalArgumentException e) {
+      return failure(e, patience);
+    }
+  }
+
+  /** Created late, so that other stores do not load its libraries. */
+  private synchronized GrpcClient grpc() {
+    if (grpc == null) {
+      grpc = new GrpcClient(tls);
+    }
+    return grpc;
+  }
+
+  private static RequestResult failure(Exception cause, Duration patience) {
+    return switch (cause) {
+      case ConnectException e -> new RequestResult.NotSent(words(e));
+      case UnreadableAnswerException e -> new RequestResult.TooLarge(words(e));
+      case SocketTimeoutException e -> new RequestResult.NoAnswer(silence(patience));
+      default -> new RequestResult.NoAnswer(words(cause));
+    };
   }
 
   static String silence(Duration limit) {
@@ -166,10 +206,17 @@ public final class RequestSender implements AutoCloseable {
 
   private static HttpClientPool.Request request(
       RequestTemplate.Http call, URI uri, Optional<String> body, Map<String, String> places) {
+    return new HttpClientPool.Request(
+        call.method(), uri, withRequestId(call.headersWith(body.orElse("")), places), body);
+  }
+
+  private static Map<String, String> withRequestId(
+      Map<String, String> headers, Map<String, String> places) {
     String id = places.getOrDefault(Placeholders.REQUEST_ID, "");
-    Map<String, String> headers = call.headersWith(body.orElse(""));
-    headers.replaceAll((name, value) -> value.replace("{" + Placeholders.REQUEST_ID + "}", id));
-    return new HttpClientPool.Request(call.method(), uri, headers, body);
+    Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    headers.forEach(
+        (name, value) -> filled.put(name, value.replace("{" + Placeholders.REQUEST_ID + "}", id)));
+    return filled;
   }
 
   /**
@@ -199,7 +246,10 @@ public final class RequestSender implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     http.close();
+    if (grpc != null) {
+      grpc.close();
+    }
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.store.grpc.GrpcMethod;
 
 /** A request with placeholders for the server, the key and the value. */
 public sealed interface RequestTemplate {
@@ -28,8 +29,7 @@ public sealed interface RequestTemplate {
 
   /** Whether the server gets this argument of an operation; headers have none. */
   default boolean sends(String argument) {
-    Stream<TextTemplate> body = this instanceof Http http ? http.body().stream() : Stream.empty();
-    return Stream.concat(destination().stream(), body)
+    return Stream.concat(destination().stream(), body().stream())
         .anyMatch(text -> text.placeholders().contains(argument));
   }
 
@@ -38,14 +38,31 @@ public sealed interface RequestTemplate {
     return texts().stream().anyMatch(text -> VALUE_IN_JSON.matcher(text.text()).find());
   }
 
-  /** All texts of the request that may have placeholders. */
-  default List<TextTemplate> texts() {
-    return destination();
+  default Optional<TextTemplate> body() {
+    return Optional.empty();
   }
 
-  /**
-   * @param headers by name
-   */
+  /** By name. */
+  default Map<String, String> headers() {
+    return Map.of();
+  }
+
+  /** All texts of the request that may have placeholders. */
+  default List<TextTemplate> texts() {
+    return Stream.of(
+            destination().stream(),
+            body().stream(),
+            headers().values().stream().map(TextTemplate::new))
+        .flatMap(texts -> texts)
+        .toList();
+  }
+
+  /** Whether a status means success if the description does not say. */
+  default boolean isSuccess(int status) {
+    return status == 0;
+  }
+
+  /** A request over HTTP/1.1. */
   record Http(
       String method, TextTemplate url, Optional<TextTemplate> body, Map<String, String> headers)
       implements RequestTemplate {
@@ -55,11 +72,8 @@ public sealed interface RequestTemplate {
     }
 
     @Override
-    public List<TextTemplate> texts() {
-      return Stream.concat(
-              Stream.concat(Stream.of(url), body.stream()),
-              headers.values().stream().map(TextTemplate::new))
-          .toList();
+    public boolean isSuccess(int status) {
+      return status / 100 == 2;
     }
 
     /**
@@ -73,6 +87,23 @@ public sealed interface RequestTemplate {
       }
       all.putAll(headers);
       return all;
+    }
+  }
+
+  /**
+   * @param server its address and port
+   * @param definition empty to ask the server's reflection
+   */
+  record Grpc(
+      TextTemplate server,
+      String method,
+      Optional<GrpcMethod> definition,
+      Optional<TextTemplate> body,
+      Map<String, String> headers)
+      implements RequestTemplate {
+    @Override
+    public List<TextTemplate> destination() {
+      return List.of(server);
     }
   }
 

@@ -1,0 +1,201 @@
+package minos.store.grpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.okhttp.OkHttpChannelBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import minos.cluster.AnswerBuffer;
+import minos.cluster.UnreadableAnswerException;
+import minos.store.http.TlsSettings;
+
+/** One HTTP/2 connection to a server, for many calls at a time. It never repeats a call. */
+final class GrpcConnection {
+  static final MethodDescriptor.Marshaller<byte[]> BYTES =
+      new MethodDescriptor.Marshaller<>() {
+        @Override
+        public InputStream stream(byte[] message) {
+          return new ByteArrayInputStream(message);
+        }
+
+        @Override
+        public byte[] parse(InputStream message) {
+          try {
+            return message.readAllBytes();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        }
+      };
+
+  private final ManagedChannel channel;
+
+  /** What a server has sent: a status, and with {@code OK} the first message, if there is one. */
+  record Reply(Status status, Optional<ByteString> message) {}
+
+  /**
+   * @param server its host and port
+   */
+  GrpcConnection(String server, Optional<TlsSettings> tls) {
+    // Without disableRetry, gRPC sends a call again if it believes that the server has not seen it.
+    OkHttpChannelBuilder builder =
+        OkHttpChannelBuilder.forTarget("dns:///" + server)
+            .disableRetry()
+            .disableServiceConfigLookUp()
+            .proxyDetector(address -> null)
+            .directExecutor()
+            .maxInboundMessageSize(AnswerBuffer.BYTES_MAX);
+    if (tls.isEmpty()) {
+      builder.usePlaintext();
+    } else {
+      builder.sslSocketFactory(tls.get().context().getSocketFactory());
+      tls.get()
+          .serverName()
+          .ifPresentOrElse(
+              builder::overrideAuthority, () -> builder.hostnameVerifier((host, session) -> true));
+    }
+    this.channel = builder.build();
+  }
+
+  /** Waits until calls can be sent; false if the server has refused, or not answered in time. */
+  boolean connect(Duration limit) {
+    CompletableFuture<Boolean> isReady = new CompletableFuture<>();
+    follow(isReady);
+    return isReady.completeOnTimeout(false, limit.toNanos(), TimeUnit.NANOSECONDS).join();
+  }
+
+  private void follow(CompletableFuture<Boolean> isReady) {
+    ConnectivityState state = channel.getState(true);
+    switch (state) {
+      case IDLE, CONNECTING -> channel.notifyWhenStateChanged(state, () -> follow(isReady));
+      case READY, TRANSIENT_FAILURE, SHUTDOWN -> isReady.complete(state == ConnectivityState.READY);
+    }
+  }
+
+  /**
+   * @throws IOException if the server has not answered; it may have got the call
+   */
+  Reply call(
+      String method,
+      MethodDescriptor.MethodType type,
+      Metadata metadata,
+      byte[] request,
+      Duration patience)
+      throws IOException {
+    Receiver receiver = new Receiver(!type.serverSendsOneMessage());
+    ClientCall<byte[], byte[]> call =
+        channel.newCall(
+            MethodDescriptor.newBuilder(BYTES, BYTES)
+                .setFullMethodName(method)
+                .setType(type)
+                .build(),
+            CallOptions.DEFAULT
+                .withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS)
+                .withStreamTracerFactory(receiver.tracer()));
+    call.start(receiver, metadata);
+    call.request(2);
+    call.sendMessage(request);
+    // Some servers end a stream in both directions as soon as the client's ends.
+    if (type.clientSendsOneMessage()) {
+      call.halfClose();
+    }
+    Reply reply = receiver.reply.join();
+    if (!type.serverSendsOneMessage()) {
+      call.cancel("only the first message counts", null);
+    }
+    if (reply.status().isOk() || receiver.hasTrailers) {
+      return reply;
+    }
+    throw switch (reply.status().getCode()) {
+      case DEADLINE_EXCEEDED -> new SocketTimeoutException();
+      case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
+      default -> new IOException("the call broke off: " + reply.status().getDescription());
+    };
+  }
+
+  /**
+   * @param headers one whose name ends with {@code -bin} has its value in Base64
+   */
+  static Metadata metadata(Map<String, String> headers) {
+    Metadata metadata = new Metadata();
+    headers.forEach((name, value) -> {
+      if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+        metadata.put(
+            Metadata.Key.of(name, Metadata.BINARY_BYTE_MARSHALLER),
+            Base64.getDecoder().decode(value));
+      } else {
+        metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
+      }
+    });
+    return metadata;
+  }
+
+  /** Lets the calls end that are under way; each has a deadline. */
+  void retire() {
+    channel.shutdown();
+  }
+
+  void close() {
+    channel.shutdownNow();
+  }
+
+  private static final class Receiver extends ClientCall.Listener<byte[]> {
+    private final CompletableFuture<Reply> reply = new CompletableFuture<>();
+    private final boolean isStream;
+    private Optional<ByteString> first = Optional.empty();
+
+    /**
+     * Tells the server's own status from one that the library makes up. A cut connection is {@code
+     * UNAVAILABLE}, too, and must not match {@code fail: UNAVAILABLE}.
+     */
+    private volatile boolean hasTrailers;
+
+    Receiver(boolean isStream) {
+      this.isStream = isStream;
+    }
+
+    ClientStreamTracer.Factory tracer() {
+      return new ClientStreamTracer.Factory() {
+        @Override
+        public ClientStreamTracer newClientStreamTracer(
+            ClientStreamTracer.StreamInfo info, Metadata headers) {
+          return new ClientStreamTracer() {
+            @Override
+            public void inboundTrailers(Metadata trailers) {
+              hasTrailers = true;
+            }
+          };
+        }
+      };
+    }
+
+    @Override
+    public void onMessage(byte[] message) {
+      first = first.or(() -> Optional.of(ByteString.copyFrom(message)));
+      if (isStream) {
+        reply.complete(new Reply(Status.OK, first));
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      reply.complete(new Reply(status, first));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package minos.store.grpc;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.MethodDescriptor;
+import java.util.List;
+
+/** A method of a service, which converts its messages from and to protobuf's JSON. */
+public final class GrpcMethod {
+  private final Descriptors.MethodDescriptor method;
+  private final JsonFormat.Parser parser;
+  private final JsonFormat.Printer printer;
+
+  private GrpcMethod(Descriptors.MethodDescriptor method, TypeRegistry types) {
+    this.method = method;
+    this.parser = JsonFormat.parser().usingTypeRegistry(types);
+    this.printer =
+        JsonFormat.printer()
+            .usingTypeRegistry(types)
+            .alwaysPrintFieldsWithNoPresence()
+            .omittingInsignificantWhitespace();
+  }
+
+  /**
+   * @param name one of {@link #namesIn} that file
+   */
+  static GrpcMethod of(String name, FileDescriptorProto file, ProtoLinker linker) {
+    Descriptors.MethodDescriptor method =
+        linker.link(file).getServices().stream()
+            .flatMap(it -> it.getMethods().stream())
+            .filter(it -> it.getFullName().equals(name.replace('/', '.')))
+            .findFirst()
+            .orElseThrow();
+    return new GrpcMethod(method, linker.types());
+  }
+
+  static List<String> namesIn(FileDescriptorProto file) {
+    String prefix = file.getPackage().isEmpty() ? "" : file.getPackage() + ".";
+    return file.getServiceList().stream()
+        .flatMap(service ->
+            service.getMethodList().stream()
+                .map(it -> prefix + service.getName() + "/" + it.getName()))
+        .toList();
+  }
+
+  MethodDescriptor.MethodType type() {
+    if (!method.isServerStreaming()) {
+      return MethodDescriptor.MethodType.UNARY;
+    }
+    return method.isClientStreaming()
+        ? MethodDescriptor.MethodType.BIDI_STREAMING
+        : MethodDescriptor.MethodType.SERVER_STREAMING;
+  }
+
+  /**
+   * @throws IllegalArgumentException if the JSON is not its request
+   */
+  byte[] encode(String json) {
+    DynamicMessage.Builder request = DynamicMessage.newBuilder(method.getInputType());
+    try {
+      parser.merge(json, request);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException(
+          "'body' is no %s: %s; a field of bytes needs {key|base64} or {value|base64}"
+              .formatted(method.getInputType().getName(), e.getMessage()),
+          e);
+    }
+    return request.buildPartial().toByteArray();
+  }
+
+  String decode(byte[] response) throws InvalidProtocolBufferException {
+    return printer.print(DynamicMessage.parseFrom(method.getOutputType(), response));
+  }
+}

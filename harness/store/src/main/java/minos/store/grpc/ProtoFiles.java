@@ -1,0 +1,94 @@
+package minos.store.grpc;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minos.local.Folders;
+import minos.text.ClosestMatch;
+import minos.text.TextFiles;
+
+/** The {@code .proto} files of a store. Only those that a method needs must be correct. */
+public final class ProtoFiles {
+  private final List<Path> files = new ArrayList<>();
+  private final Map<Path, FileDescriptorProto> parsed = new HashMap<>();
+  private final ProtoLinker linker = new ProtoLinker(this::imported);
+
+  /**
+   * @param paths files, and folders with all below them
+   */
+  public ProtoFiles(List<Path> paths) throws IOException {
+    for (Path path : paths) {
+      if (Files.isDirectory(path)) {
+        Folders.files(path.toRealPath()).stream()
+            .filter(it -> it.toString().endsWith(".proto"))
+            .sorted()
+            .forEach(files::add);
+      } else {
+        files.add(path.toRealPath());
+      }
+    }
+  }
+
+  /**
+   * @param name such as {@code kv.v1.KV/Get}
+   * @throws IllegalArgumentException with one line if there is none, or its files have a mistake
+   */
+  public GrpcMethod method(String name) {
+    List<String> known = new ArrayList<>();
+    List<IllegalArgumentException> mistakes = new ArrayList<>();
+    for (Path file : files) {
+      try {
+        known.addAll(GrpcMethod.namesIn(parse(file)));
+      } catch (IllegalArgumentException e) {
+        mistakes.add(e);
+      }
+      if (known.contains(name)) {
+        return GrpcMethod.of(name, parse(file), linker);
+      }
+    }
+    throw mistakes.isEmpty()
+        ? new IllegalArgumentException(ClosestMatch.unknownMessage("method", name, known))
+        : mistakes.getFirst();
+  }
+
+  /**
+   * An import begins at a root that only the store's build knows. So this tries each folder above
+   * the importer, and then the given files; and then the same without the first parts of the name,
+   * as {@code github.com/me/kv/api/types.proto} needs.
+   */
+  private Optional<FileDescriptorProto> imported(String name, FileDescriptorProto importer) {
+    Path from = Path.of(importer.getName());
+    Path whole = Path.of(name);
+    return IntStream.range(0, whole.getNameCount())
+        .mapToObj(skipped -> whole.subpath(skipped, whole.getNameCount()))
+        .flatMap(rest ->
+            Stream.concat(
+                Stream.iterate(from.getParent(), Objects::nonNull, Path::getParent)
+                    .map(it -> it.resolve(rest).normalize()),
+                files.stream().filter(it -> it.endsWith(rest))))
+        .filter(it -> Files.isRegularFile(it) && !it.equals(from))
+        .findFirst()
+        .map(this::parse);
+  }
+
+  private FileDescriptorProto parse(Path file) {
+    return parsed.computeIfAbsent(file, any -> ProtoText.parse(file.toString(), text(file)));
+  }
+
+  private static String text(Path file) {
+    try {
+      return TextFiles.read(file);
+    } catch (IOException | TextFiles.EncodingException e) {
+      throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package minos.store.grpc;
+
+import com.google.protobuf.AnyProto;
+import com.google.protobuf.ApiProto;
+import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DurationProto;
+import com.google.protobuf.EmptyProto;
+import com.google.protobuf.FieldMaskProto;
+import com.google.protobuf.SourceContextProto;
+import com.google.protobuf.StructProto;
+import com.google.protobuf.TimestampProto;
+import com.google.protobuf.TypeProto;
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.WrappersProto;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Links descriptors with their imports. A missing import matters only if one of its types is used.
+ */
+final class ProtoLinker {
+  private static final Map<String, FileDescriptor> WELL_KNOWN =
+      Stream.of(
+              AnyProto.getDescriptor(),
+              ApiProto.getDescriptor(),
+              DescriptorProtos.getDescriptor(),
+              DurationProto.getDescriptor(),
+              EmptyProto.getDescriptor(),
+              FieldMaskProto.getDescriptor(),
+              SourceContextProto.getDescriptor(),
+              StructProto.getDescriptor(),
+              TimestampProto.getDescriptor(),
+              TypeProto.getDescriptor(),
+              WrappersProto.getDescriptor())
+          .collect(Collectors.toMap(FileDescriptor::getName, it -> it));
+
+  private final Imports imports;
+  private final Map<String, FileDescriptor> linked = new HashMap<>(WELL_KNOWN);
+  private final Set<String> begun = new HashSet<>();
+
+  /** Finds the file that another one imports. */
+  interface Imports {
+    Optional<FileDescriptorProto> find(String name, FileDescriptorProto importer);
+  }
+
+  ProtoLinker(Imports imports) {
+    this.imports = imports;
+  }
+
+  /**
+   * @throws IllegalArgumentException with one line if a type is unknown
+   */
+  FileDescriptor link(FileDescriptorProto file) {
+    FileDescriptor known = linked.get(file.getName());
+    if (known != null) {
+      return known;
+    }
+    if (!begun.add(file.getName())) {
+      throw new IllegalArgumentException(
+          file.getName() + " imports itself; remove one import of the cycle");
+    }
+    Set<FileDescriptor> found = new LinkedHashSet<>();
+    List<String> missing = new ArrayList<>();
+    for (String name : file.getDependencyList()) {
+      Optional.ofNullable(WELL_KNOWN.get(name))
+          .or(() -> imports.find(name, file).map(this::link))
+          .ifPresentOrElse(found::add, () -> missing.add(name));
+    }
+    // If all imports are public, those that really are need no care.
+    FileDescriptorProto.Builder proto =
+        file.toBuilder()
+            .clearDependency()
+            .clearPublicDependency()
+            .clearWeakDependency()
+            .clearExtension();
+    found.forEach(
+        it -> proto.addPublicDependency(proto.getDependencyCount()).addDependency(it.getName()));
+    try {
+      FileDescriptor whole =
+          FileDescriptor.buildFrom(proto.build(), found.toArray(FileDescriptor[]::new));
+      linked.put(file.getName(), whole);
+      return whole;
+    } catch (DescriptorValidationException e) {
+      throw new IllegalArgumentException(
+          file.getName()
+              + ": "
+              + e.getMessage()
+              + (missing.isEmpty()
+                  ? ""
+                  : " Add the folder that has " + String.join(" or ", missing) + " to 'proto'"),
+          e);
+    }
+  }
+
+  /** All messages so far, which a field of the type {@code Any} may hold. */
+  TypeRegistry types() {
+    TypeRegistry.Builder all = TypeRegistry.newBuilder();
+    linked.values().forEach(file -> all.add(file.getMessageTypes()));
+    return all.build();
+  }
+}

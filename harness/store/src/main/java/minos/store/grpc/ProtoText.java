@@ -1,0 +1,154 @@
+package minos.store.grpc;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
+import com.squareup.wire.Syntax;
+import com.squareup.wire.schema.Field;
+import com.squareup.wire.schema.Location;
+import com.squareup.wire.schema.internal.parser.EnumElement;
+import com.squareup.wire.schema.internal.parser.FieldElement;
+import com.squareup.wire.schema.internal.parser.MessageElement;
+import com.squareup.wire.schema.internal.parser.OneOfElement;
+import com.squareup.wire.schema.internal.parser.ProtoFileElement;
+import com.squareup.wire.schema.internal.parser.ProtoParser;
+import com.squareup.wire.schema.internal.parser.ServiceElement;
+import com.squareup.wire.schema.internal.parser.TypeElement;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts the text of a {@code .proto} file to its descriptor. Wire parses it, and protobuf
+ * resolves the names later. Options and extensions are left out: they do not change what is sent,
+ * and their imports, such as {@code gogo.proto}, are often not in a store's repository.
+ */
+final class ProtoText {
+  private static final Pattern MAP = Pattern.compile("map<(.+), (.+)>");
+  private static final Pattern SCALAR =
+      Pattern.compile("double|float|bool|string|bytes|([us]?int|s?fixed)(32|64)");
+  private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=\\s*\"\\d+\"");
+
+  private final boolean isProto3;
+
+  private ProtoText(boolean isProto3) {
+    this.isProto3 = isProto3;
+  }
+
+  /**
+   * @throws IllegalArgumentException with the line of a mistake
+   */
+  static FileDescriptorProto parse(String name, String text) {
+    ProtoFileElement file;
+    try {
+      // Wire knows no editions. Their fields are written as in proto3, and are optional as in
+      // proto2.
+      file =
+          ProtoParser.Companion.parse(
+              Location.get(name), EDITION.matcher(text).replaceFirst("syntax = \"proto3\""));
+    } catch (IllegalStateException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    return new ProtoText(file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find())
+        .file(name, file);
+  }
+
+  private FileDescriptorProto file(String name, ProtoFileElement file) {
+    FileDescriptorProto.Builder proto =
+        FileDescriptorProto.newBuilder()
+            .setName(name)
+            .setSyntax(isProto3 ? "proto3" : "proto2")
+            .setPackage(Objects.requireNonNullElse(file.getPackageName(), ""))
+            .addAllDependency(file.getImports())
+            .addAllDependency(file.getPublicImports());
+    addTypes(file.getTypes(), proto::addMessageType, proto::addEnumType);
+    for (ServiceElement service : file.getServices()) {
+      ServiceDescriptorProto.Builder methods = proto.addServiceBuilder().setName(service.getName());
+      service
+          .getRpcs()
+          .forEach(rpc ->
+              methods
+                  .addMethodBuilder()
+                  .setName(rpc.getName())
+                  .setInputType(rpc.getRequestType())
+                  .setOutputType(rpc.getResponseType())
+                  .setClientStreaming(rpc.getRequestStreaming())
+                  .setServerStreaming(rpc.getResponseStreaming()));
+    }
+    return proto.build();
+  }
+
+  private void addTypes(
+      List<TypeElement> types,
+      Consumer<DescriptorProto> messages,
+      Consumer<EnumDescriptorProto> enums) {
+    for (TypeElement type : types) {
+      if (type instanceof MessageElement message) {
+        messages.accept(message(message));
+      } else if (type instanceof EnumElement named) {
+        EnumDescriptorProto.Builder proto =
+            EnumDescriptorProto.newBuilder().setName(named.getName());
+        named
+            .getConstants()
+            .forEach(it -> proto.addValueBuilder().setName(it.getName()).setNumber(it.getTag()));
+        enums.accept(proto.build());
+      }
+    }
+  }
+
+  private DescriptorProto message(MessageElement message) {
+    DescriptorProto.Builder proto = DescriptorProto.newBuilder().setName(message.getName());
+    addTypes(message.getNestedTypes(), proto::addNestedType, proto::addEnumType);
+    for (OneOfElement oneOf : message.getOneOfs()) {
+      oneOf.getFields().forEach(it -> addField(proto, it).setOneofIndex(proto.getOneofDeclCount()));
+      proto.addOneofDeclBuilder().setName(oneOf.getName());
+    }
+    for (FieldElement field : message.getFields()) {
+      FieldDescriptorProto.Builder added = addField(proto, field);
+      // Protobuf keeps an optional field of proto3 in a oneof of its own.
+      if (isProto3 && field.getLabel() == Field.Label.OPTIONAL) {
+        added.setProto3Optional(true).setOneofIndex(proto.getOneofDeclCount());
+        proto.addOneofDeclBuilder().setName("_" + field.getName());
+      }
+    }
+    return proto.build();
+  }
+
+  private static FieldDescriptorProto.Builder addField(
+      DescriptorProto.Builder message, FieldElement field) {
+    Matcher map = MAP.matcher(field.getType());
+    String type = field.getType();
+    if (map.matches()) {
+      type = field.getName() + "_Entry";
+      DescriptorProto.Builder entry = message.addNestedTypeBuilder().setName(type);
+      entry.getOptionsBuilder().setMapEntry(true);
+      addField(entry, "key", 1, map.group(1));
+      addField(entry, "value", 2, map.group(2));
+    }
+    FieldDescriptorProto.Builder proto = addField(message, field.getName(), field.getTag(), type);
+    if (map.matches() || field.getLabel() == Field.Label.REPEATED) {
+      proto.setLabel(FieldDescriptorProto.Label.LABEL_REPEATED);
+    }
+    Optional.ofNullable(field.getJsonName()).ifPresent(proto::setJsonName);
+    return proto;
+  }
+
+  private static FieldDescriptorProto.Builder addField(
+      DescriptorProto.Builder message, String name, int number, String type) {
+    FieldDescriptorProto.Builder field =
+        message
+            .addFieldBuilder()
+            .setName(name)
+            .setNumber(number)
+            .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
+    return SCALAR.matcher(type).matches()
+        ? field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + type.toUpperCase(Locale.ROOT)))
+        : field.setTypeName(type);
+  }
+}

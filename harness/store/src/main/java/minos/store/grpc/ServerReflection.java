@@ -1,0 +1,103 @@
+package minos.store.grpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.UnknownFieldSet;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Asks a server for the definition of a method. Its protocol has only the four fields below, which
+ * spares the generated classes of grpc-services.
+ */
+record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration patience) {
+  private static final List<String> VERSIONS = List.of("v1", "v1alpha");
+  private static final int FILE_BY_FILENAME = 3;
+  private static final int FILE_CONTAINING_SYMBOL = 4;
+  private static final int FILE_DESCRIPTOR_RESPONSE = 4;
+  private static final int FILE_DESCRIPTOR_PROTO = 1;
+
+  /**
+   * @throws IllegalArgumentException with one line if the server does not know it
+   */
+  GrpcMethod method(String name) throws IOException {
+    Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
+    Deque<FileDescriptorProto> fresh =
+        new ArrayDeque<>(ask(FILE_CONTAINING_SYMBOL, name.substring(0, name.indexOf('/'))));
+    Set<String> asked =
+        fresh.stream()
+            .map(FileDescriptorProto::getName)
+            .collect(Collectors.toCollection(HashSet::new));
+    // Some servers send the imports only on request.
+    for (FileDescriptorProto file = fresh.poll(); file != null; file = fresh.poll()) {
+      files.put(file.getName(), file);
+      for (String imported : file.getDependencyList()) {
+        if (asked.add(imported)) {
+          fresh.addAll(ask(FILE_BY_FILENAME, imported));
+        }
+      }
+    }
+    FileDescriptorProto service =
+        files.values().stream()
+            .filter(it -> GrpcMethod.namesIn(it).contains(name))
+            .findFirst()
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the server has no method " + name + "; write it as package.Service/Method"));
+    return GrpcMethod.of(
+        name,
+        service,
+        new ProtoLinker((imported, importer) -> Optional.ofNullable(files.get(imported))));
+  }
+
+  private List<FileDescriptorProto> ask(int field, String name) throws IOException {
+    byte[] request =
+        UnknownFieldSet.newBuilder()
+            .mergeLengthDelimitedField(field, ByteString.copyFromUtf8(name))
+            .build()
+            .toByteArray();
+    for (String version : VERSIONS) {
+      GrpcConnection.Reply reply =
+          server.call(
+              "grpc.reflection." + version + ".ServerReflection/ServerReflectionInfo",
+              MethodDescriptor.MethodType.SERVER_STREAMING,
+              GrpcConnection.metadata(headers),
+              request,
+              patience);
+      if (reply.message().isPresent()) {
+        return files(reply.message().get());
+      }
+      if (reply.status().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw new IOException("its reflection answered " + reply.status().getCode());
+      }
+    }
+    throw new IllegalArgumentException(
+        "the server has no reflection; name its .proto files in 'proto'");
+  }
+
+  private static List<FileDescriptorProto> files(ByteString response) throws IOException {
+    List<FileDescriptorProto> files = new ArrayList<>();
+    for (ByteString found : field(response, FILE_DESCRIPTOR_RESPONSE)) {
+      for (ByteString file : field(found, FILE_DESCRIPTOR_PROTO)) {
+        files.add(FileDescriptorProto.parseFrom(file));
+      }
+    }
+    return files;
+  }
+
+  private static List<ByteString> field(ByteString message, int number) throws IOException {
+    return UnknownFieldSet.parseFrom(message).getField(number).getLengthDelimitedList();
+  }
+}
