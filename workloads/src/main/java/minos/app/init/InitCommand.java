@@ -73,13 +73,14 @@ public final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--write",
       paramLabel = "COMMAND",
-      description = "A curl command that writes a key. Not needed for Redis, etcd and SQL.")
+      description =
+          "A command that writes a key: curl, grpcurl, or the client of the store. Not needed for Redis, etcd and SQL.")
   private String write = "";
 
   @Option(
       names = "--read",
       paramLabel = "COMMAND",
-      description = "A curl command that reads the same key.")
+      description = "A command that reads the same key.")
   private String read = "";
 
   public InitCommand(Console console) {
@@ -154,8 +155,9 @@ public final class InitCommand implements Callable<Integer> {
       BufferedReader in =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
       starts = ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
-      write = starts.isEmpty() ? "" : String.join("", ask(in, "Which curl writes a key? ", offers));
-      read = write.isEmpty() ? "" : String.join("", ask(in, "Which curl reads it? ", offers));
+      write =
+          starts.isEmpty() ? "" : String.join("", ask(in, "Which command writes a key? ", offers));
+      read = write.isEmpty() ? "" : String.join("", ask(in, "Which command reads it? ", offers));
     }
   }
 

@@ -1,12 +1,14 @@
 package minos.app.init.project;
 
 import java.nio.file.Path;
+import java.util.List;
 import minos.json.JsonTrees;
+import minos.store.description.StoreDescription;
 
 /** The lines of a store description that {@code minos init} writes. */
 public final class DescriptionText {
   /** Begins a comment with a question that only the user can answer. */
-  public static final String OPEN = "OPEN: ";
+  public static final String OPEN = StoreDescription.OPEN;
 
   private static final int COMMENT_COLUMN = 40;
 
@@ -35,6 +37,16 @@ public final class DescriptionText {
 
   public void line(String line, String comment) {
     line(line + " ".repeat(Math.max(1, COMMENT_COLUMN - line.length())) + "# " + comment);
+  }
+
+  /** Adds those of a request, as far as it has any. */
+  public void bodyAndHeaders(String indent, String body, List<String> headers) {
+    if (!body.isEmpty()) {
+      line(indent + "body: " + quoted(body));
+    }
+    if (!headers.isEmpty()) {
+      line(indent + "headers: " + JsonTrees.tree(headers));
+    }
   }
 
   /** Returns a value as YAML needs it. */

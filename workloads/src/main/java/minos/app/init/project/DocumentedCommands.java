@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The commands in the Procfile and the README of a project, to offer them to the user. */
@@ -14,6 +15,8 @@ public record DocumentedCommands(Path folder) {
   public static final String PROCFILE = "Procfile";
 
   private static final int OFFERS_MAX = 12;
+  private static final int FIRST_PORT = 5000;
+  private static final int PORT_STEP = 100;
 
   /** A usual way to start a program, or a program with something like a port. */
   private static final Pattern START =
@@ -21,15 +24,17 @@ public record DocumentedCommands(Path folder) {
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
               + "|(\\.?/|\\$?\\w+/|(python3?|java|node) ).*\\b\\d{4,5})\\b.*");
 
-  /** The commands of a Procfile, without their names. */
+  /** The commands of a Procfile, each with the {@code PORT} that foreman gives it. */
   public static List<String> ofProcfile(Path file) throws IOException {
-    return lines(file)
-        .filter(line -> line.matches("[\\w-]+:.+"))
-        .map(line -> line.split(":", 2)[1].strip())
+    List<String> entries = lines(file).filter(line -> line.matches("[\\w-]+:.+")).toList();
+    return IntStream.range(0, entries.size())
+        .mapToObj(at ->
+            "export PORT=%d; %s"
+                .formatted(FIRST_PORT + PORT_STEP * at, entries.get(at).split(":", 2)[1].strip()))
         .toList();
   }
 
-  /** What may start servers, and then the {@code curl} commands. */
+  /** What may start servers, and then the {@code curl} and {@code grpcurl} commands. */
   public List<String> find() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String name : List.of("README.md", "README", "README.rst", "README.txt", "readme.md")) {
@@ -45,7 +50,7 @@ public record DocumentedCommands(Path folder) {
             ? Stream.of(PROCFILE)
             : lines.stream().filter(START.asMatchPredicate());
     Stream<String> requests =
-        lines.stream().filter(line -> line.matches("curl .*(localhost|127\\.0\\.0\\.1).*"));
+        lines.stream().filter(line -> line.matches("(grp)?curl .*(localhost|127\\.0\\.0\\.1).*"));
     return Stream.concat(starts.limit(OFFERS_MAX), requests.limit(OFFERS_MAX)).toList();
   }
 

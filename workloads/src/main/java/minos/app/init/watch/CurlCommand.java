@@ -2,19 +2,17 @@ package minos.app.init.watch;
 
 import static minos.app.init.project.DescriptionText.quoted;
 
-import java.net.URL;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.app.init.project.DescriptionText;
-import minos.cli.BadArguments;
-import minos.json.JsonTrees;
-import minos.local.LocalProgram;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 import minos.text.Base64Text;
@@ -25,107 +23,129 @@ import minos.text.Base64Text;
  * @param path with the query
  * @param body empty for none
  */
-record CurlCommand(String method, int port, String path, List<String> headers, String body) {
+record CurlCommand(String method, int port, String path, List<String> headers, String body)
+    implements ExampleRequest {
   private static final Pattern URL =
-      Pattern.compile("(?:http://)?(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})(/.*)?");
+      Pattern.compile("(?:http://)?" + LOCAL_HOST + ":(\\d{1,5})([/?].*)?");
 
-  /** An option with its value, as in {@code -sXPUT}; without it if that is the next word. */
-  private static final Pattern OPTION =
+  /** Options that change only what curl prints, or how long it tries. */
+  private static final Pattern IGNORED =
       Pattern.compile(
-          "(?s)(?:-[fiksvLS]*([XHdu])|--(request|header|json|user|data(?:-raw|-binary|-urlencode)?)$)(.*)");
+          "-[fgiksvLNS4#]|--(silent|show-error|fail(-with-body)?|include|verbose|insecure|globoff|compressed|ipv4|http1\\.1|location(-trusted)?|post30\\d|no-buffer|no-progress-meter|retry-connrefused|retry-all-errors)");
 
-  /** READMEs often forget the quotes, and a shell would end the command at its {@code &}. */
-  private static final Pattern UNQUOTED_URL = Pattern.compile(" [\\w:/.]+:\\d+/[^\\s'\"]*");
-
-  /** Lets a shell split the command, without sending anything. */
-  static CurlCommand of(String option, String command) throws BadArguments {
-    String escaped =
-        UNQUOTED_URL
-            .matcher(command)
-            .replaceAll(url -> Matcher.quoteReplacement(url.group().replaceAll("\\\\?&", "'&'")));
-    String script = "exec 3>&1 >/dev/null 2>&1; curl() { printf '%s\\0' \"$@\" >&3; }\n" + escaped;
-    String words =
-        command.strip().startsWith("curl ")
-            ? LocalProgram.of("bash", "-c", script).run(WatchedCluster.QUIET).output()
-            : "";
-    return of(List.of(words.split("\0")))
-        .orElseThrow(() ->
-            new BadArguments(
-                "%s %s: expected a curl command for HTTP on this machine, such as 'curl localhost:8080/key/foo'"
-                    .formatted(option, command)));
-  }
-
-  static Optional<CurlCommand> of(List<String> words) {
-    String method = "";
-    String body = "";
-    List<String> headers = new ArrayList<>();
-    for (int at = 0; at < words.size(); at++) {
-      Matcher option = OPTION.matcher(words.get(at));
-      if (option.matches()) {
-        String value =
-            option.group(3).isEmpty() && at + 1 < words.size()
-                ? words.get(at + 1)
-                : option.group(3);
-        switch (Objects.requireNonNullElse(option.group(1), option.group(2))) {
-          case "X", "request" -> method = value;
-          case "H", "header" -> headers.add(value);
-          case "u", "user" -> headers.add("Authorization: Basic " + Base64Text.encode(value));
-          default -> body += (body.isEmpty() ? "" : "&") + value.replaceAll("\\s*\\n\\s*", " ");
-        }
-      }
-    }
-    if (body.matches("\\w+=.*")
-        && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
-      headers.add("Content-Type: application/x-www-form-urlencoded");
-    }
-    String verb = method.isEmpty() ? (body.isEmpty() ? "GET" : "POST") : method;
-    for (String word : words) {
-      Matcher url = URL.matcher(word);
-      if (url.matches()) {
-        int port = Integer.parseInt(url.group(1));
-        String path = Objects.requireNonNullElse(url.group(2), "/");
-        return Optional.of(new CurlCommand(verb, port, path, headers, body));
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The parts that may be a key or a value. */
-  List<String> parts() {
-    return Stream.of((path + "/" + body).split("[/?&={}\\[\\]\"':,]"))
-        .map(String::strip)
-        .filter(it -> !it.isEmpty())
-        .toList();
-  }
-
-  /** Replaces the last occurrence of a part, which in {@code {"key": "key"}} is the key. */
-  CurlCommand with(String part, String placeholder) {
-    String last = "(.*)(?<![\\w-])" + Pattern.quote(part) + "(?![\\w-])";
-    String[] both = (path + "\0" + body).replaceFirst(last, "$1" + placeholder).split("\0", -1);
-    return new CurlCommand(method, port, both[0], headers, both[1]);
-  }
-
-  RequestTemplate template() {
-    return new RequestTemplate.Http(
-        method,
-        new TextTemplate("http://127.0.0.1:{client}" + path),
-        Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
-        headers.stream()
-            .map(it -> it.split(":\\s*", 2))
-            .collect(
-                Collectors.toMap(it -> it[0], it -> it[it.length - 1], (one, other) -> other)));
-  }
+  private static final Pattern IGNORED_WITH_VALUE =
+      Pattern.compile(
+          "-[mowD]|--(max-time|connect-timeout|output|write-out|dump-header|noproxy|max-redirs|retry(-delay|-max-time)?)");
+  private static final String SHORT_WITH_VALUE = "XHdubAmowD";
 
   /**
-   * @param server its address and port
+   * @throws IllegalArgumentException with one line if Minos would send something else
    */
-  void describe(DescriptionText text, String indent, String server) {
+  static CurlCommand of(ToolArguments arguments) {
+    Options options = new Options();
+    while (arguments.hasNext()) {
+      String word = arguments.next();
+      if (word.matches("(?s)-[^-].+")) { // as in -sXPUT
+        arguments.push(
+            (SHORT_WITH_VALUE.indexOf(word.charAt(1)) < 0 ? "-" : "") + word.substring(2));
+        word = word.substring(0, 2);
+      }
+      options.add(word, arguments);
+    }
+    return options.request();
+  }
+
+  private static final class Options {
+    private final List<String> headers = new ArrayList<>();
+    private final StringJoiner data = new StringJoiner("&");
+    private String method = "";
+    private String url = "";
+    private boolean hasDataInQuery;
+
+    void add(String word, ToolArguments rest) {
+      switch (word) {
+        case "-X", "--request" -> method = rest.value();
+        case "-G", "--get" -> hasDataInQuery = true;
+        case "-H", "--header" -> headers.add(rest.value());
+        case "-A", "--user-agent" -> headers.add("User-Agent: " + rest.value());
+        case "-b", "--cookie" -> headers.add("Cookie: " + rest.value());
+        case "-u", "--user" ->
+            headers.add("Authorization: Basic " + Base64Text.encode(rest.value()));
+        case "-d", "--data", "--data-binary", "--json" -> data.add(rest.data(word));
+        case "--data-raw" -> data.add(rest.value());
+        case "--data-urlencode" ->
+            data.add(
+                URLEncoder.encode(rest.data(word), StandardCharsets.UTF_8)
+                    .replaceFirst("%3D", "="));
+        case "--url" -> url = rest.value();
+        default -> addOther(word, rest);
+      }
+    }
+
+    private void addOther(String word, ToolArguments rest) {
+      if (IGNORED_WITH_VALUE.matcher(word).matches()) {
+        String unused = rest.value();
+      } else if (URL.matcher(word).matches()) {
+        url = word;
+      } else if (word.startsWith("-") && !IGNORED.matcher(word).matches()) {
+        throw ToolArguments.unknown(word);
+      }
+    }
+
+    CurlCommand request() {
+      Matcher local = URL.matcher(url);
+      if (!local.matches()) {
+        throw new IllegalArgumentException(
+            "expected a curl command for HTTP on this machine, such as 'curl localhost:8080/key/foo'");
+      }
+      String path = Objects.requireNonNullElse(local.group(2), "").replaceFirst("^/?", "/");
+      String body = hasDataInQuery ? "" : data.toString();
+      if (hasDataInQuery && data.length() > 0) {
+        path += (path.contains("?") ? "&" : "?") + data;
+      }
+      if (body.matches("\\w+=.*")
+          && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
+        headers.add("Content-Type: application/x-www-form-urlencoded");
+      }
+      String usual = body.isEmpty() ? "GET" : "POST";
+      return new CurlCommand(
+          method.isEmpty() ? usual : method, Integer.parseInt(local.group(1)), path, headers, body);
+    }
+  }
+
+  @Override
+  public OptionalInt portAmong(List<Integer> listening) {
+    return OptionalInt.of(port);
+  }
+
+  @Override
+  public String text() {
+    return String.join(BREAK, String.join("\n", headers), path, body);
+  }
+
+  @Override
+  public CurlCommand withText(String other) {
+    String[] parts = other.split(BREAK, -1);
+    return new CurlCommand(method, port, parts[1], parts[0].lines().toList(), parts[2]);
+  }
+
+  @Override
+  public List<String> parts() {
+    return ExampleRequest.split(path + "/" + body);
+  }
+
+  @Override
+  public RequestTemplate template() {
+    return new RequestTemplate.Http(
+        method,
+        new TextTemplate("http://" + PROBED + path),
+        Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
+        ExampleRequest.byName(headers));
+  }
+
+  @Override
+  public void describe(DescriptionText text, String indent, String server) {
     text.line(indent + "http: " + quoted(method + " http://" + server + path));
-    if (!body.isEmpty()) {
-      text.line(indent + "body: " + quoted(body));
-    }
-    if (!headers.isEmpty()) {
-      text.line(indent + "headers: " + JsonTrees.tree(headers));
-    }
+    text.bodyAndHeaders(indent, body, headers);
   }
 }

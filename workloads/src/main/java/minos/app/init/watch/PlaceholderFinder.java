@@ -28,11 +28,14 @@ final class PlaceholderFinder {
 
   PlaceholderFinder(List<Map<String, Integer>> ports) {
     this.ports = ports;
-    this.anyPort =
-        ports.stream()
-            .flatMap(it -> it.values().stream())
-            .map(String::valueOf)
-            .collect(Collectors.joining("|", "(?<!\\d)(?:", ")(?!\\d)"));
+    this.anyPort = anyOf(ports.stream().flatMap(it -> it.values().stream()).toList());
+  }
+
+  /** A regular expression for any of some ports. */
+  static String anyOf(List<Integer> ports) {
+    return ports.stream()
+        .map(String::valueOf)
+        .collect(Collectors.joining("|", "(?<!\\d)(?:", ")(?!\\d)"));
   }
 
   /** How the lists that were found name a server. */

@@ -24,13 +24,15 @@ final class ServerPaths {
   private static final int DEPTH_MAX = 6;
 
   private final WatchedServer server;
+  private final Path project;
   private final Instant firstWrite;
   private final Pattern paths;
 
   /** What stands for each path of its data. */
   private final Map<Path, String> data = new LinkedHashMap<>();
 
-  ServerPaths(WatchedServer server, Instant firstWrite) {
+  ServerPaths(WatchedServer server, Path project, Instant firstWrite) {
+    this.project = project;
     this.server = server;
     this.firstWrite = firstWrite;
     // A path may begin with the server's folder, whatever characters that has.
@@ -88,6 +90,7 @@ final class ServerPaths {
                   && ofOthers.stream().noneMatch(other -> other.contains(name))
                   && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
           if (isId
+              || isProgram(name)
               || (server.folder().startsWith(path) && !isEntered)
               || (!isOwn && written(path).isEmpty())) {
             return Matcher.quoteReplacement(name);
@@ -99,6 +102,12 @@ final class ServerPaths {
                       ? "{data}"
                       : "{data}/" + path.getFileName());
         });
+  }
+
+  /** A server that runs in a folder of its own has its program named from the project. */
+  private boolean isProgram(String name) {
+    Path file = project.resolve(name);
+    return Files.isRegularFile(file) && written(file).isEmpty() && !Files.exists(resolve(name));
   }
 
   /** A first server that takes the default folder gets the option that the last one has. */

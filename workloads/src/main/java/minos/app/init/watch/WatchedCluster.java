@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
@@ -43,7 +45,10 @@ final class WatchedCluster implements AutoCloseable {
   private static final String NOISE =
       "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
+  private static final String NO_SERVERS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
+
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration LATE_LIMIT = Duration.ofSeconds(30);
 
   /**
    * Without a new port for this long, a start is complete, and a first server has elected itself.
@@ -123,7 +128,12 @@ final class WatchedCluster implements AutoCloseable {
             !isRetitled || own.size() == 1,
             "'%s' hides its command line; give a --start for each server"
                 .formatted(server.words().getFirst()));
-        List<String> words = isRetitled ? CommandSplitter.of(started.command()) : server.words();
+        List<String> words = ServerCommand.withProgramByName(server.words());
+        if (isRetitled) {
+          words = CommandSplitter.of(started.command().replaceFirst("^export PORT=\\d+; ", ""));
+        } else if (own.size() == 1) {
+          words = ServerCommand.preferringTyped(started.command(), words);
+        }
         List<String> variables = isRetitled ? List.of() : server.variables();
         all.add(new WatchedServer(variables, words, server.folder(), server.ports()));
       }
@@ -142,8 +152,9 @@ final class WatchedCluster implements AutoCloseable {
           List.copyOf(ConnectionOwners.listening(process.pid()).addresses().keySet());
       // Workers inherit the sockets of their server, and the program of "go run" is temporary.
       if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
-        boolean isTemporary = process.info().command().orElse("").contains("/go-build");
-        servers.add(server(isTemporary ? process.parent().orElse(process) : process, ports));
+        Optional<ProcessHandle> goRun =
+            process.parent().filter(it -> ServerCommand.isGoRun(words(it)));
+        servers.add(server(goRun.orElse(process), ports));
       }
     }
     return servers;
@@ -155,18 +166,52 @@ final class WatchedCluster implements AutoCloseable {
         Stream.of(read(process, "environ").split("\0"))
             .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(NOISE))
             .filter(it -> !it.split("=", 2)[1].equals(System.getenv(it.split("=", 2)[0])))
+            .filter(
+                it -> !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyOf(ports)))
             .sorted()
             .toList();
     Path folder = new File("/proc/" + process.pid() + "/cwd").getCanonicalFile().toPath();
-    return new WatchedServer(
-        variables, List.of(read(process, "cmdline").split("\0")), folder, ports);
+    return new WatchedServer(variables, words(process), folder, ports);
   }
 
-  /** The requests that the commands have sent with curl. */
-  List<CurlCommand> requests() {
+  private static List<String> words(ProcessHandle process) {
+    return List.of(read(process, "cmdline").split("\0"));
+  }
+
+  /**
+   * Waits for servers that listen late, as one that loads or compiles does.
+   *
+   * @return the programs that still neither listen nor belong to a server
+   */
+  List<String> awaitLateServers() throws IOException {
+    if (!silentPrograms().isEmpty()
+        && Polling.until(LATE_LIMIT, () -> silentPrograms().isEmpty())) {
+      Polling.pause(QUIET); // for their further ports
+    }
+    return silentPrograms();
+  }
+
+  private List<String> silentPrograms() throws IOException {
+    Set<ProcessHandle> ofServers = new HashSet<>();
+    List<ProcessHandle> all = commands.stream().flatMap(it -> processes(it).stream()).toList();
+    for (ProcessHandle process : all) {
+      if (!ConnectionOwners.listening(process.pid()).addresses().isEmpty()) {
+        ofServers.add(process);
+        process.descendants().forEach(ofServers::add);
+      }
+    }
+    return all.stream()
+        .filter(it -> !ofServers.contains(it) && it.children().findAny().isEmpty())
+        .map(it -> read(it, "comm").strip())
+        .filter(name -> !name.matches(NO_SERVERS))
+        .toList();
+  }
+
+  /** The arguments of each curl that the commands have run. */
+  List<List<String>> curls() {
     return commands.stream()
         .flatMap(it -> Stream.of(text(Path.of(it.label() + ".curl")).split("\1")))
-        .flatMap(call -> CurlCommand.of(List.of(call.split("\0"))).stream())
+        .map(call -> List.of(call.split("\0")))
         .distinct()
         .toList();
   }

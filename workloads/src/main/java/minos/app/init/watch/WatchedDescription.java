@@ -18,11 +18,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import minos.app.init.project.DescriptionDraft;
 import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
 import minos.local.ShellText;
-import minos.store.request.RequestSender;
 import minos.time.WallClock;
 
 /** Writes the description of a store from what its running cluster shows. */
@@ -32,6 +30,8 @@ public final class WatchedDescription {
   private static final Predicate<String> NAMES_SERVER = Pattern.compile("\\{n\\d").asPredicate();
 
   private final Path project;
+  private final Instant began;
+  private final boolean keepsPorts;
   private final List<WatchedServer> servers;
   private final DescriptionText text;
 
@@ -40,11 +40,13 @@ public final class WatchedDescription {
 
   private final PlaceholderFinder finder;
 
-  /**
-   * @param client the port for clients of any server; ports correspond by their order
-   */
-  private WatchedDescription(Path project, List<WatchedServer> all, int client)
+  /** The ports of the servers correspond by their order. */
+  private WatchedDescription(
+      Path project, List<WatchedServer> all, WatchedClients clients, Instant began)
       throws BadArguments {
+    int client = clients.port();
+    this.began = began;
+    this.keepsPorts = clients.needsFixedPorts();
     WatchedServer asked =
         all.stream()
             .filter(it -> it.ports().contains(client))
@@ -88,52 +90,38 @@ public final class WatchedDescription {
   public static Result of(
       Path project, List<String> starts, List<String> examples, Consumer<String> progress)
       throws IOException, BadArguments {
-    List<CurlCommand> requests =
+    List<ExampleRequest> requests =
         examples.isEmpty()
             ? List.of()
             : List.of(
-                CurlCommand.of("--write", examples.getFirst()),
-                CurlCommand.of("--read", examples.getLast()));
-    try (WatchedCluster cluster = new WatchedCluster();
-        RequestSender sender = new RequestSender(project, Optional.empty())) {
+                ExampleRequest.of("--write", examples.getFirst(), project),
+                ExampleRequest.of("--read", examples.getLast(), project));
+    try (WatchedCluster cluster = new WatchedCluster()) {
       Instant began = WallClock.now();
       for (String command : starts) {
         progress.accept("running " + command);
         cluster.start(command, project);
       }
+      List<String> silent = cluster.awaitLateServers();
       List<WatchedServer> all =
           WatchedServer.withPeerPortsLast(cluster.servers(), cluster.connectedPorts());
       progress.accept(
           "watching servers with the ports " + all.stream().map(WatchedServer::ports).toList());
-      List<Integer> offered = all.getFirst().ports();
-      Optional<Map.Entry<Integer, KnownProtocol>> known =
-          offered.stream()
-              .filter(any -> requests.isEmpty())
-              .flatMap(port -> KnownProtocol.at(port).map(it -> Map.entry(port, it)).stream())
-              .findFirst();
-      int port =
-          requests.isEmpty()
-              ? known.map(Map.Entry::getKey).orElse(offered.getFirst())
-              : requests.getFirst().port();
-      WatchedDescription description = new WatchedDescription(project, all, port);
-      DescriptionText clients = new DescriptionText();
+      WatchedClients clients = WatchedClients.of(requests, all);
+      WatchedDescription description = new WatchedDescription(project, all, clients, began);
+      silent.forEach(name ->
+          description.text.line(
+              "# %sis a server missing? A process of %s has never listened on a port"
+                  .formatted(OPEN, name)));
       Instant firstWrite = requests.isEmpty() ? began : WallClock.now();
-      if (!requests.isEmpty()) {
-        cluster.beginWrites();
-        new RequestProbe(
-                sender, description.numbers(CLIENT), requests.getFirst(), requests.getLast())
-            .describe(clients);
-      } else if (known.isPresent()) {
-        known.get().getValue().describe(clients, cluster, description.numbers(CLIENT));
-      } else {
-        DescriptionDraft.openRequests(clients);
-      }
+      String ofClients = clients.describe(project, cluster, description.numbers(CLIENT));
       WatchedFiles files =
           new WatchedFiles(
-              description.each(at -> new ServerPaths(description.servers.get(at), firstWrite)),
+              description.each(
+                  at -> new ServerPaths(description.servers.get(at), project, firstWrite)),
               cluster.fileUses());
       description.servers(files, description.setup(cluster));
-      return new Result(description.text + "\n" + clients, files.data());
+      return new Result(description.text + "\n" + ofClients, files.data());
     }
   }
 
@@ -160,19 +148,20 @@ public final class WatchedDescription {
     List<String> forms =
         finder.generalize(
             ServerPaths.withDataOption(withData(paths, commands)), templates.isEmpty());
-    if (forms.size() == 1) {
-      text.line("command: " + quoted(forms.getFirst()));
-    } else {
-      text.line("command:", OPEN + "do these also restart a server that has joined before?");
-      forms.forEach(form -> text.line("  - " + quoted(form)));
-    }
+    boolean runsInData = paths.getLast().writesToItsFolder();
+    command(
+        runsInData
+            ? forms.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
+            : forms);
     if (forms.size() > 1 || !setup.isEmpty()) {
       text.line(
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
           "the first server starts alone");
     }
-    if (paths.getLast().writesToItsFolder()) {
-      text.line("folder: '{data}'", "servers write to their working directory");
+    if (runsInData) {
+      if (ServerCommand.goRunInData(forms.getLast()).isEmpty()) {
+        text.line("folder: '{data}'", "servers write to their working directory");
+      }
       // There they would lack the settings that they read without being told to.
       for (String name : watched.settingsIn(servers.getLast().folder())) {
         if (servers.stream().noneMatch(it -> it.words().toString().contains(name))) {
@@ -197,6 +186,17 @@ public final class WatchedDescription {
     }
   }
 
+  private void command(List<String> forms) {
+    if (forms.size() == 1) {
+      text.line("command: " + quoted(forms.getFirst()));
+    } else {
+      text.line("command:", OPEN + "do these also restart a server that has joined before?");
+      forms.forEach(form -> text.line("  - " + quoted(form)));
+    }
+    ServerCommand.questions(String.join(" ", forms), project, began)
+        .forEach(question -> text.line("# " + OPEN + question));
+  }
+
   /** The commands as they would be typed in the folder of the project. */
   private List<String> commands() {
     boolean hasVariables = servers.stream().anyMatch(it -> !it.variables().isEmpty());
@@ -211,7 +211,13 @@ public final class WatchedDescription {
     // A first server often takes the default of a port, and then gets the option that the last has.
     List<String> first = commands.getFirst();
     List<String> last = commands.getLast();
-    for (int at = 1; at < last.size(); at++) {
+    boolean isSameProgram =
+        first.stream()
+            .filter(word -> !word.startsWith("-"))
+            .limit(2)
+            .filter(word -> word.matches(".*\\.(py|js|jar|rb)|\\./.*"))
+            .allMatch(last::contains);
+    for (int at = 1; isSameProgram && at < last.size(); at++) {
       for (List<Integer> numbers : ports.getFirst().keySet().stream().map(this::numbers).toList()) {
         String own = numbers.getFirst().toString();
         String word = last.get(at).replace(numbers.getLast().toString(), own);
@@ -249,7 +255,7 @@ public final class WatchedDescription {
   private void ports(String given) {
     List<String> named =
         ports.getLast().keySet().stream()
-            .filter(name -> given.contains(numbers(name).getLast().toString()))
+            .filter(name -> !keepsPorts && given.contains(numbers(name).getLast().toString()))
             .toList();
     List<String> entries = new ArrayList<>(named);
     for (String name :
@@ -279,13 +285,23 @@ public final class WatchedDescription {
         .map(finder::withPorts)
         .filter(NAMES_SERVER)
         .forEach(step -> steps.line("  - within: 20s\n    command: " + quoted(step)));
-    for (CurlCommand request : cluster.requests()) {
-      if (NAMES_SERVER.test(finder.withPorts(request.path() + " " + request.body()))) {
-        steps.line("  - within: 20s");
-        request.describe(steps, "    ", "127.0.0.1:" + request.port());
-      }
-    }
+    cluster.curls().forEach(arguments -> curlStep(arguments, steps));
     return finder.withPorts(steps.toString());
+  }
+
+  private void curlStep(List<String> arguments, DescriptionText steps) {
+    String command = "curl " + ShellText.words(arguments);
+    // One port is that of the server to which it goes.
+    if (finder.withPorts(command).split("\\{n\\d", -1).length <= 2) {
+      return;
+    }
+    steps.line("  - within: 20s");
+    try {
+      CurlCommand request = CurlCommand.of(new ToolArguments(arguments));
+      request.describe(steps, "    ", "127.0.0.1:" + request.port());
+    } catch (IllegalArgumentException e) {
+      steps.line("    command: " + quoted(command));
+    }
   }
 
   private List<Integer> numbers(String port) {

@@ -36,14 +36,19 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
         .toList();
   }
 
-  /** A log is synced before other files; a file that is replaced as a whole is a snapshot. */
+  /**
+   * A log is synced before other files. A file that is replaced as a whole is a snapshot if there
+   * is a log, and otherwise has the place of the log: each write replaces it.
+   */
   void describe(DescriptionText text) {
     List<Path> replaced = files(Use.REPLACED).toList();
     Stream<Path> logs =
         Stream.concat(files(Use.SYNCED), servers.stream().flatMap(ServerPaths::writtenData))
             .filter(file -> !replaced.contains(file));
+    List<String> log = entry("log", logs).toList();
     List<String> entries =
-        Stream.concat(entry("log", logs), entry("snapshot", replaced.stream())).toList();
+        Stream.concat(log.stream(), entry(log.isEmpty() ? "log" : "snapshot", replaced.stream()))
+            .toList();
     if (!entries.isEmpty()) {
       text.line(
           "files: {" + String.join(", ", entries) + "}",

@@ -17,7 +17,7 @@ class CurlCommandTest {
         "'localhost:1/set?k=a&v=b'"
       })
   void takes_the_whole_query_with_or_without_quotes(String url) throws BadArguments {
-    assertEquals("/set?k=a&v=b", CurlCommand.of("--write", "curl " + url).path());
+    assertEquals("/set?k=a&v=b", CurlCommand.of(ToolArguments.split("curl " + url)).path());
   }
 
   @Test

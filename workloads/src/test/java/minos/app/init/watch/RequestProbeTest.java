@@ -11,12 +11,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
 import minos.store.request.RequestSender;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestProbeTest {
   /** This store applies a write only when the next one arrives, until it has shown a value. */
@@ -80,13 +83,41 @@ class RequestProbeTest {
     assertTrue(text.contains("\\Qhas \\E\\d+\\Q;\\E"), text);
   }
 
-  private static DescriptionText described(HttpServer server) throws IOException, BadArguments {
+  @ParameterizedTest
+  @CsvSource({"true, Request-Id: {request-id}", "false, Request-Id: r1"})
+  void gives_each_write_an_id_only_if_the_store_ignores_a_repeated_one(
+      boolean ignores, String header) throws IOException, BadArguments {
+    Map<String, String> values = new ConcurrentHashMap<>();
+    Set<String> ids = ConcurrentHashMap.newKeySet();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        request -> {
+          String key = request.getRequestURI().getPath();
+          if (request.getRequestMethod().equals("PUT")
+              && (ids.add(request.getRequestHeaders().getFirst("Request-Id")) || !ignores)) {
+            values.put(key, request.getRequestURI().getQuery());
+          }
+          request.sendResponseHeaders(200, 0);
+          request
+              .getResponseBody()
+              .write(values.getOrDefault(key, "").getBytes(StandardCharsets.UTF_8));
+          request.close();
+        });
+
+    String text = described(server, "Request-Id: r1").toString();
+    assertTrue(text.contains(header), text);
+  }
+
+  private static DescriptionText described(HttpServer server, String... headers)
+      throws IOException, BadArguments {
     server.start();
     int port = server.getAddress().getPort();
     DescriptionText text = new DescriptionText();
 
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
-      CurlCommand write = new CurlCommand("PUT", port, "/a?b", List.of(), "");
+      CurlCommand write = new CurlCommand("PUT", port, "/a?b", List.of(headers), "");
       CurlCommand read = new CurlCommand("GET", port, "/a", List.of(), "");
       new RequestProbe(sender, List.of(port), write, read).describe(text);
     } finally {

@@ -25,7 +25,8 @@ class ServerPathsTest {
       throws IOException {
     Files.writeString(folder.resolve("1.db"), RequestProbe.VALUE);
     ServerPaths paths =
-        new ServerPaths(new WatchedServer(List.of(), List.of(), folder, List.of()), Instant.EPOCH);
+        new ServerPaths(
+            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
 
     assertEquals("kv --filename {data}/1.db", paths.withData("kv --filename 1.db", List.of()));
     assertTrue(paths.writesToItsFolder());
@@ -37,7 +38,8 @@ class ServerPathsTest {
     Path folder = Files.createDirectories(root.resolve("my store/db"));
     Files.writeString(folder.resolve("log"), RequestProbe.VALUE);
     ServerPaths paths =
-        new ServerPaths(new WatchedServer(List.of(), List.of(), folder, List.of()), Instant.EPOCH);
+        new ServerPaths(
+            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
 
     assertEquals(
         "db --dir {data} '{data}/log'",

@@ -1,0 +1,92 @@
+package minos.app.init.watch;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.app.init.project.DescriptionText;
+import minos.cli.BadArguments;
+import minos.store.request.RequestTemplate;
+import minos.store.request.TextTemplate;
+
+/** A request as the user has typed it, in which {@link RequestProbe} puts placeholders. */
+sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
+  String LOCAL_HOST = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
+
+  /** The server of a request while it is probed. */
+  String PROBED = "127.0.0.1:{client}";
+
+  /** Separates the parts of {@link #text}. */
+  String BREAK = "\0";
+
+  /**
+   * @param option {@code --write} or {@code --read}
+   */
+  static ExampleRequest of(String option, String command, Path project) throws BadArguments {
+    try {
+      return switch (command.strip().split("\\s", 2)[0]) {
+        case "curl" -> CurlCommand.of(ToolArguments.split(command));
+        case "grpcurl" -> GrpcurlCommand.of(ToolArguments.split(command), project);
+        default -> ClientCommand.of(command);
+      };
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(option + " " + command + ": " + e.getMessage());
+    }
+  }
+
+  /** The port to which it goes; empty if it names none. */
+  OptionalInt portAmong(List<Integer> listening);
+
+  /** A copy that can go to each of these ports. */
+  default ExampleRequest forAnyOf(List<Integer> ports) {
+    return this;
+  }
+
+  /** All that may have a key, a value or an id. */
+  String text();
+
+  ExampleRequest withText(String other);
+
+  /** The words that may be a key or a value. */
+  List<String> parts();
+
+  /** Replaces the last occurrence of a part, which in {@code {"key": "key"}} is the key. */
+  default ExampleRequest with(String part, String placeholder) {
+    // The padding of Base64 goes with it.
+    String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
+    String last =
+        "(?s)(.*)(?<![\\w-])"
+            + Pattern.quote(part)
+            + "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)"
+            + padding;
+    return withText(text().replaceFirst(last, "$1" + placeholder));
+  }
+
+  static List<String> split(String text) {
+    return Stream.of(text.replace("{request-id}", "").split("[/?&={}\\[\\]\"':,]"))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  static Map<String, String> byName(List<String> headers) {
+    return headers.stream()
+        .map(it -> it.split(":\\s*", 2))
+        .collect(Collectors.toMap(it -> it[0], it -> it[it.length - 1], (one, other) -> other));
+  }
+
+  RequestTemplate template();
+
+  /** A status as a description has it. */
+  default String statusName(int status) {
+    return String.valueOf(status);
+  }
+
+  /**
+   * @param server its address and port
+   */
+  void describe(DescriptionText text, String indent, String server);
+}

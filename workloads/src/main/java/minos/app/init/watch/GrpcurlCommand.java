@@ -1,0 +1,162 @@
+package minos.app.init.watch;
+
+import static minos.app.init.project.DescriptionText.quoted;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import minos.app.init.project.DescriptionText;
+import minos.store.grpc.GrpcClient;
+import minos.store.grpc.GrpcMethod;
+import minos.store.grpc.ProtoFiles;
+import minos.store.request.RequestTemplate;
+import minos.store.request.TextTemplate;
+
+/**
+ * The call that a grpcurl command sends to this machine.
+ *
+ * @param protos files and folders, as seen from the project; none if the server has reflection
+ */
+record GrpcurlCommand(
+    int port,
+    String method,
+    List<String> protos,
+    Optional<GrpcMethod> definition,
+    List<String> headers,
+    String body)
+    implements ExampleRequest {
+  private static final Pattern CALL =
+      Pattern.compile(LOCAL_HOST + "?:(\\d{1,5}) ([\\w.]+)[./](\\w+)");
+
+  /**
+   * @throws IllegalArgumentException with one line if Minos would send something else
+   */
+  static GrpcurlCommand of(ToolArguments arguments, Path project) {
+    Map<String, List<String>> options = options(arguments);
+    Function<String, List<String>> all = name -> options.getOrDefault(name, List.of());
+    Matcher call = CALL.matcher(String.join(" ", all.apply("")));
+    if (!call.matches()) {
+      throw new IllegalArgumentException(
+          "expected a call on this machine, such as 'localhost:50051 kv.KV/Get'");
+    }
+    if (!options.containsKey("-plaintext")) {
+      throw new IllegalArgumentException(
+          "init needs -plaintext; for a store with TLS, add 'tls' to the description afterwards");
+    }
+    String method = call.group(2) + "/" + call.group(3);
+    List<String> protos = protos(all.apply("-proto"), all.apply("-import-path"), project);
+    try {
+      return new GrpcurlCommand(
+          Integer.parseInt(call.group(1)),
+          method,
+          protos,
+          protos.isEmpty()
+              ? Optional.empty()
+              : Optional.of(
+                  new ProtoFiles(protos.stream().map(project::resolve).toList()).method(method)),
+          all.apply("-H"),
+          String.join("", all.apply("-d")));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot read " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The values by option; other words have the empty name. Go takes {@code --d=x} for {@code -d x}.
+   */
+  private static Map<String, List<String>> options(ToolArguments arguments) {
+    Map<String, List<String>> options = new HashMap<>();
+    while (arguments.hasNext()) {
+      String word = arguments.next();
+      String[] parts = word.replaceFirst("^--", "-").split("=", 2);
+      String name = word.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : "";
+      if (parts.length == 2 && !name.isEmpty()) {
+        arguments.push(parts[1]);
+      }
+      String value =
+          switch (name) {
+            case "" -> word;
+            case "-d" -> arguments.data(name);
+            case "-H", "-proto", "-import-path", "-max-time", "-connect-timeout" ->
+                arguments.value();
+            case "-plaintext", "-emit-defaults", "-v", "-vv" ->
+                parts.length == 2 ? arguments.value() : "";
+            default -> throw ToolArguments.unknown(name);
+          };
+      options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
+    }
+    return options;
+  }
+
+  /** Minos finds imports in the folders above a file by itself, so only other folders are named. */
+  private static List<String> protos(List<String> names, List<String> roots, Path project) {
+    List<Path> folders = roots.stream().map(it -> project.resolve(it).normalize()).toList();
+    List<Path> files =
+        names.stream()
+            .map(name ->
+                folders.stream()
+                    .map(it -> it.resolve(name))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .orElse(project.resolve(name))
+                    .normalize())
+            .toList();
+    Stream<Path> others =
+        folders.stream().filter(folder -> files.stream().noneMatch(it -> it.startsWith(folder)));
+    return Stream.concat(files.stream(), others).map(it -> "./" + project.relativize(it)).toList();
+  }
+
+  @Override
+  public OptionalInt portAmong(List<Integer> listening) {
+    return OptionalInt.of(port);
+  }
+
+  @Override
+  public String text() {
+    return String.join("\n", headers) + BREAK + body;
+  }
+
+  @Override
+  public GrpcurlCommand withText(String other) {
+    String[] parts = other.split(BREAK, -1);
+    return new GrpcurlCommand(
+        port, method, protos, definition, parts[0].lines().toList(), parts[1]);
+  }
+
+  /** Without the names of fields. */
+  @Override
+  public List<String> parts() {
+    return ExampleRequest.split(body.replaceAll("\"\\w+\"\\s*:", ""));
+  }
+
+  @Override
+  public RequestTemplate template() {
+    return new RequestTemplate.Grpc(
+        new TextTemplate(PROBED),
+        method,
+        definition,
+        Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
+        ExampleRequest.byName(headers));
+  }
+
+  @Override
+  public String statusName(int status) {
+    return GrpcClient.statuses().get(status);
+  }
+
+  @Override
+  public void describe(DescriptionText text, String indent, String server) {
+    text.line(indent + "grpc: " + quoted(server + "/" + method));
+    text.bodyAndHeaders(indent, body, headers);
+  }
+}

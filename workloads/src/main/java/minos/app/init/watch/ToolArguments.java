@@ -1,0 +1,73 @@
+package minos.app.init.watch;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.local.LocalProgram;
+
+/** The arguments of a {@code curl} or {@code grpcurl} command, to be taken one by one. */
+final class ToolArguments {
+  /** READMEs often forget the quotes, and a shell would end the command at its {@code &}. */
+  private static final Pattern UNQUOTED_URL = Pattern.compile(" [\\w:/.]+:\\d+/[^\\s'\"]*");
+
+  private final Deque<String> words;
+
+  ToolArguments(List<String> words) {
+    this.words = new ArrayDeque<>(words);
+  }
+
+  /** Lets a shell split the command, without sending anything. */
+  static ToolArguments split(String command) {
+    String escaped =
+        UNQUOTED_URL
+            .matcher(command)
+            .replaceAll(url -> Matcher.quoteReplacement(url.group().replaceAll("\\\\?&", "'&'")));
+    String script =
+        """
+        exec 3>&1 >/dev/null 2>&1
+        curl() { printf '%s\\0' "$@" >&3; }
+        grpcurl() { curl "$@"; }
+        """
+            + escaped;
+    return new ToolArguments(
+        List.of(
+            LocalProgram.of("bash", "-c", script).run(WatchedCluster.QUIET).output().split("\0")));
+  }
+
+  boolean hasNext() {
+    return !words.isEmpty();
+  }
+
+  String next() {
+    return words.removeFirst();
+  }
+
+  /** Puts back the rest of a word, such as {@code PUT} of {@code -XPUT}. */
+  void push(String rest) {
+    words.addFirst(rest);
+  }
+
+  /** The value of the last option, in one line. A shell's split drops an empty one at the end. */
+  String value() {
+    return hasNext() ? next().replaceAll("\\s*\\n\\s*", " ") : "";
+  }
+
+  /** The same for a body, which must not come from a file. */
+  String data(String option) {
+    String data = value();
+    if (data.startsWith("@")) {
+      throw new IllegalArgumentException(
+          option + " " + data + " reads a file; put its content into the command");
+    }
+    return data;
+  }
+
+  static IllegalArgumentException unknown(String option) {
+    return new IllegalArgumentException(
+        "Minos does not understand the option "
+            + option
+            + "; drop it, or begin the command with 'env' to run it as it is");
+  }
+}

@@ -1,0 +1,79 @@
+package minos.app.init.watch;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import minos.app.init.project.DescriptionDraft;
+import minos.app.init.project.DescriptionText;
+import minos.cli.BadArguments;
+import minos.json.JsonTrees;
+import minos.store.request.RequestSender;
+
+/**
+ * How clients talk to the watched servers: by the user's examples, or by a protocol that Minos
+ * knows.
+ *
+ * @param examples a write and a read, or none
+ * @param port for clients, of any server
+ * @param needsFixedPorts whether the store's client names no server, and so knows their ports
+ *     itself
+ */
+record WatchedClients(
+    List<ExampleRequest> examples,
+    Optional<KnownProtocol> protocol,
+    int port,
+    boolean needsFixedPorts) {
+
+  static WatchedClients of(List<ExampleRequest> examples, List<WatchedServer> servers) {
+    List<Integer> offered = servers.getFirst().ports();
+    if (!examples.isEmpty()) {
+      OptionalInt named =
+          examples
+              .getFirst()
+              .portAmong(servers.stream().flatMap(it -> it.ports().stream()).toList());
+      return new WatchedClients(
+          examples, Optional.empty(), named.orElse(offered.getFirst()), named.isEmpty());
+    }
+    return offered.stream()
+        .map(port -> new WatchedClients(examples, KnownProtocol.at(port), port, false))
+        .filter(it -> it.protocol().isPresent())
+        .findFirst()
+        .orElse(new WatchedClients(examples, Optional.empty(), offered.getFirst(), false));
+  }
+
+  /**
+   * Writes a few keys, and returns the clients' part of the description.
+   *
+   * @param ports for clients, of all servers
+   */
+  String describe(Path project, WatchedCluster cluster, List<Integer> ports) throws BadArguments {
+    DescriptionText text = new DescriptionText();
+    if (examples.isEmpty()) {
+      protocol.ifPresentOrElse(
+          it -> it.describe(text, cluster, ports), () -> DescriptionDraft.openRequests(text));
+      return text.toString();
+    }
+    List<String> protos =
+        examples.stream()
+            .flatMap(
+                it -> it instanceof GrpcurlCommand call ? call.protos().stream() : Stream.empty())
+            .distinct()
+            .toList();
+    if (!protos.isEmpty()) {
+      text.line("proto: " + JsonTrees.tree(protos));
+    }
+    if (needsFixedPorts) {
+      text.line(
+          "# "
+              + DescriptionText.OPEN
+              + "can the client be told its server? Without {address}:{client} in its command, some nodes may never be asked");
+    }
+    cluster.beginWrites();
+    try (RequestSender sender = new RequestSender(project, Optional.empty())) {
+      new RequestProbe(sender, ports, examples.getFirst(), examples.getLast()).describe(text);
+    }
+    return text.toString();
+  }
+}

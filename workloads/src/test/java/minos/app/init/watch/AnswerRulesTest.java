@@ -1,0 +1,51 @@
+package minos.app.init.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import minos.app.init.project.DescriptionText;
+import minos.store.request.RequestResult.Answer;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The rules that init writes")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AnswerRulesTest {
+  private final DescriptionText text = new DescriptionText();
+  private final AnswerRules rules =
+      new AnswerRules(new CurlCommand("GET", 1, "/", List.of(), ""), text);
+
+  @Test
+  void do_not_call_the_answer_for_an_absent_key_a_failure() {
+    Answer missing = new Answer(404, "", "");
+    rules.describeRead(
+        List.of(new Answer(200, RequestProbe.VALUE, ""), missing), 111, missing, 222);
+
+    assertFalse(text.toString().contains("fail:"), text::toString);
+    assertTrue(text.toString().contains("OPEN: do followers serve reads?"), text::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "not the leader, true",
+    "ErrWrongLeader, true",
+    "leadership lost, false",
+    "'', false"
+  })
+  void let_a_write_fail_only_at_a_node_that_does_not_lead(String error, boolean fails) {
+    String reply = "{\"success\":%s,\"hint\":\"%s\"}";
+    rules.describeWrite(
+        List.of(new Answer(200, reply.formatted(true, ""), "")),
+        List.of(new Answer(200, reply.formatted(false, error), "")));
+
+    assertTrue(
+        text.toString().contains("ok: {status: 200, has: '\"success\": *true'}"), text::toString);
+    assertEquals(fails, text.toString().contains("\n  fail:"), text::toString);
+  }
+}
