@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import minos.host.syscall.SupervisorProbe;
 import minos.local.Folders;
@@ -84,6 +87,31 @@ class FindingsRunTest {
   void is_unknown_if_its_power_losses_have_to_spare_a_file() throws Exception {
     try (MinosProcess run = run("moves-in", "--faults=power-loss-all")) {
       assertEnds(run, 2, "Not tested: durability", "Minos had to spare");
+    }
+  }
+
+  @Test
+  void kills_pauses_and_partitions_without_proc() throws Exception {
+    assumeTrue(LocalProgram.find("lsof").isPresent());
+    try (MinosProcess run =
+        MinosProcess.start(
+            folder.resolve("results"),
+            Map.of("JAVA_TOOL_OPTIONS", "-Dminos.proc=/none"),
+            "run",
+            "--program=../docs/programs/store.yaml",
+            "--nodes=2",
+            "--faults=partition-one,kill-one,pause-one",
+            "--fault-interval=1s",
+            "--rate=40", "--time=6s",
+            "--seed=1")) {
+      // This store does not replicate correctly.
+      assertEnds(run, 1, "NOT LINEARIZABLE");
+      JsonNode faults = run.json("faults.json");
+      assertEquals(
+          Set.of("partition-one", "kill-one", "pause-one"),
+          Set.copyOf(faults.findValuesAsText("fault")));
+      assertTrue(faults.toString().matches(".*dropped packets: [1-9].*"), faults::toString);
+assertEquals(Set.of("true"), Set.copyOf(faults.findValuesAsText("proven")));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.local.ProcFolder;
 
 /**
  * Finds and kills programs that a killed Minos left running, identified by an environment variable.
@@ -28,7 +29,7 @@ public final class OrphanProcessKiller {
   /** Kills these programs, and returns a line for each. */
   public static List<String> remove() {
     List<String> removed = new ArrayList<>();
-    try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+    try (DirectoryStream<Path> processes = Files.newDirectoryStream(ProcFolder.PATH, "[0-9]*")) {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
         Optional<Long> owner = owner(process);

@@ -16,6 +16,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import minos.local.ProcFolder;
 import minos.local.ProcessGroups;
 import minos.local.ScriptInterpreter;
 import minos.time.RealTime;
@@ -78,7 +79,7 @@ public final class ProcessTree {
     try {
       return new ProcessTree(
           ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)),
-          Path.of("/proc"));
+          ProcFolder.PATH);
     } catch (IOException e) {
       throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
     }

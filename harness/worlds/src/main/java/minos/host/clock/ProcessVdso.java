@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import minos.local.ProcFolder;
 
 /**
  * The vDSO of a process of this machine: the library that the kernel maps into each process, and
@@ -39,7 +40,7 @@ final class ProcessVdso implements AutoCloseable {
    * @throws IOException if the process has ended, or belongs to another user
    */
   ProcessVdso(long pid) throws IOException {
-    Path folder = Path.of("/proc", Long.toString(pid));
+    Path folder = ProcFolder.PATH.resolve(Long.toString(pid));
     List<String> maps = Files.readAllLines(folder.resolve("maps"), StandardCharsets.ISO_8859_1);
     this.vdso = mapping(maps, "[vdso]");
     this.code = vdso.end() - ClockShiftCode.BYTES;

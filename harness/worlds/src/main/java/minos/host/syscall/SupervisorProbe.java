@@ -12,6 +12,7 @@ import minos.cluster.PowerLossRule;
 import minos.local.CommandResult;
 import minos.local.Folders;
 import minos.local.LocalProgram;
+import minos.local.ProcFolder;
 
 /**
  * What a supervisor can do on this machine, as tried once with a small program.
@@ -35,6 +36,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
 
   private static SupervisorProbe probe() {
     if (!System.getProperty("os.name").equals("Linux")
+        || !ProcFolder.exists()
         || !(SystemCall.IS_X86 || SystemCall.IS_ARM)) {
       return neither("Minos watches system calls only on Linux, on x86-64 or arm64");
     }

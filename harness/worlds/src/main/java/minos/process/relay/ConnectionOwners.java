@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 import minos.host.cluster.ListeningPorts;
 import minos.process.relay.SocketTable.End;
 
-/** Finds out which nodes opened the TCP connections on this machine, from Linux's /proc. */
+/**
+ * Finds out which nodes opened the TCP connections on this machine, from Linux's /proc or from
+ * lsof.
+ */
 public final class ConnectionOwners {
   static final String SOMEBODY_ELSE = "";
 
@@ -40,7 +43,7 @@ public final class ConnectionOwners {
 
   /** Whether this operating system shows the owners of connections. */
   static boolean isSupported() {
-    return SocketTable.IPV4.exists();
+    return SocketTable.IPV4.exists() || LsofSockets.isAvailable();
   }
 
   /**
@@ -144,6 +147,9 @@ public final class ConnectionOwners {
   }
 
   private static List<String> sockets(long process) {
+    if (!SocketTable.IPV4.exists()) {
+      return List.of(String.valueOf(process));
+    }
     List<String> inodes = new ArrayList<>();
     Path folder = Path.of("/proc", String.valueOf(process), "fd");
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {

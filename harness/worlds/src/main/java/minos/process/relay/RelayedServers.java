@@ -34,6 +34,7 @@ import minos.host.disk.VolumeFiles;
 import minos.host.syscall.ProcessSupervisor;
 import minos.local.FreePorts;
 import minos.local.MachineLoad;
+import minos.local.ProcFolder;
 import minos.process.ClusterPrograms;
 import minos.process.ProgramOutput;
 import minos.process.ProtocolViolations;
@@ -150,9 +151,7 @@ public final class RelayedServers implements Servers {
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
     long run = 1 + ProcessHandle.current().pid() % RUNS;
     String address =
-        ConnectionOwners.isSupported()
-            ? "127." + number + "." + run + "." + place
-            : ServerLocation.LOCALHOST;
+        ProcFolder.exists() ? "127." + number + "." + run + "." + place : ServerLocation.LOCALHOST;
     Path data = Files.createDirectory(folder.resolve(node + ".data"));
     Set<String> optional =
         ports.stream()
@@ -183,7 +182,7 @@ public final class RelayedServers implements Servers {
   public static Optional<String> whyUnsupported() {
     return ConnectionOwners.isSupported()
         ? Optional.empty()
-        : Optional.of("Minos needs Linux to find the owners of connections");
+        : Optional.of("Minos needs /proc or lsof to find the owners of connections");
   }
 
   /**

@@ -39,7 +39,8 @@ final class SocketDiagnostics {
   private static final InetSocketAddress NO_PEER = new InetSocketAddress("0.0.0.0", 0);
 
   /** Empty if this kernel, or a filter of system calls, does not allow it. */
-  static final Optional<SocketDiagnostics> HERE = open();
+  static final Optional<SocketDiagnostics> HERE =
+      SocketTable.IPV4.exists() ? open() : Optional.empty();
 
   private final CLibrary c;
   private final int socket;

@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minos.local.ProcFolder;
 
 /**
  * Linux's tables of TCP sockets. The kernel takes about 10 ms to print one, however short it is.
+ * Without /proc, the first has all that lsof lists.
  */
 enum SocketTable {
-  IPV4("/proc/net/tcp"),
-  IPV6("/proc/net/tcp6");
+  IPV4("net/tcp"),
+  IPV6("net/tcp6");
 
   private static final Pattern BLANKS = Pattern.compile(" +");
   private static final int LOCAL = 1;
@@ -32,12 +34,13 @@ enum SocketTable {
   /** The state of most lines, which are not worth splitting. */
   private static final String TIME_WAIT = " 06 ";
 
-  private static final String LISTEN = "0A";
+  static final String LISTEN = "0A";
+  static final String ESTABLISHED = "01";
 
   private final Path file;
 
   SocketTable(String file) {
-    this.file = Path.of(file);
+    this.file = ProcFolder.PATH.resolve(file);
   }
 
   /** One end of a connection, as the kernel writes it. */
@@ -77,7 +80,7 @@ enum SocketTable {
    * The sockets that a process has open. Closed ones stay in the table for a minute, with inode 0.
    */
   List<End> read() throws IOException {
-    return readWhile(line -> true);
+    return this == IPV4 && !exists() ? LsofSockets.read() : readWhile(line -> true);
   }
 
   private List<End> readWhile(Predicate<String> wanted) throws IOException {
@@ -96,6 +99,9 @@ enum SocketTable {
 
   /** The kernel prints these first, so the rest need not be read. */
   static List<End> readListening() throws IOException {
+    if (!IPV4.exists()) {
+      return IPV4.read().stream().filter(end -> end.state().equals(LISTEN)).toList();
+    }
     Predicate<String> listens = line -> line.contains(" " + LISTEN + " ");
     return Stream.concat(IPV4.readWhile(listens).stream(), IPV6.readWhile(listens).stream())
         .toList();

@@ -1,0 +1,68 @@
+package minos.process.relay;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.local.LocalProgram;
+import minos.process.relay.SocketTable.End;
+
+/**
+ * Lists TCP sockets with lsof, where there is no /proc, in the form of a {@link SocketTable}. The
+ * id of a socket's process stands for its inode.
+ */
+final class LsofSockets {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Pattern NAME = Pattern.compile("n(\\S+?):(\\d+)(?:->(\\S+):(\\d+))?");
+  private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
+
+  private LsofSockets() {}
+
+  static boolean isAvailable() {
+    return LocalProgram.find("lsof").isPresent();
+  }
+
+  static List<End> read() {
+    return parse(LocalProgram.of("lsof", "-w", "-nP", "-iTCP", "-Fpn").run(LIMIT).output());
+  }
+
+  /**
+   * @param output a line {@code p17} for each process, and {@code n*:80} or {@code nLOCAL->REMOTE}
+   *     for each of its sockets
+   */
+  static List<End> parse(String output) {
+    List<End> ends = new ArrayList<>();
+    String process = "";
+    for (String line : output.lines().toList()) {
+      Matcher name = NAME.matcher(line);
+      if (line.startsWith("p")) {
+        process = line.substring(1);
+      } else if (name.matches()) {
+        String local = asInTable(name.group(1), name.group(2));
+        ends.add(
+            name.group(3) == null
+                ? new End(local, asInTable("*", "0"), SocketTable.LISTEN, process)
+                : new End(
+                    local,
+                    asInTable(name.group(3), name.group(4)),
+                    SocketTable.ESTABLISHED,
+                    process));
+      }
+    }
+    return ends;
+  }
+
+  private static String asInTable(String host, String port) {
+    Matcher bytes = IPV4.matcher(host.equals("[::1]") ? "0.0.0.1" : host);
+    String reversed =
+        bytes.find()
+            ? IntStream.of(4, 3, 2, 1)
+                .mapToObj(at -> "%02X".formatted(Integer.parseInt(bytes.group(at))))
+                .collect(Collectors.joining())
+            : "00000000";
+    return "%s:%04X".formatted(reversed, Integer.parseInt(port));
+  }
+}
