@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
 
@@ -76,10 +77,11 @@ public record CaseReport(
         : this;
   }
 
-  /** A copy whose last attempt has another finding. */
-  public CaseReport with(CaseRunResult.Finding found) {
+  /** A copy in which the finding of one attempt is changed. */
+  public CaseReport withFinding(int attempt, UnaryOperator<CaseRunResult.Finding> change) {
     List<CaseRunResult> all = new ArrayList<>(attempts);
-    all.add(all.removeLast().with(found));
+    CaseRunResult run = all.get(attempt);
+    all.set(attempt, run.with(change.apply(run.finding().orElseThrow())));
     return new CaseReport(testCase, status, reason, List.copyOf(all));
   }
 

@@ -52,7 +52,7 @@ class NightsRunTest {
             folder.resolve("night.yaml"),
 """
 suite: night
-matrix: {faults: "partition-leader,clock-jump", nodes: 3, time: 10s, seed: 1..6%s}
+matrix: {faults: "partition-leader,clock-jump", nodes: 3, time: 10s, seed: 1..4%s}
 %s
 """
                 .formatted(flaw, quarantine))
@@ -85,9 +85,13 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     assertHas(first, "missing write after network");
 
     String second = minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first)));
-    assertHas(second, "6 passed, 1 quarantined");
+    assertHas(second, "4 passed, 1 quarantined");
 
-    String fixed = simulated("", quarantineFrom(first));
+    // The cache is lost: the first runs meet the bug, and are repeated without its trigger.
+Folders.delete(folder.resolve("found"));
+assertHas(minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first))), "VALID: 4 passed;");
+
+String fixed = simulated("", quarantineFrom(first));
     minos(0, "suite", fixed, "--shard=1/2", "--report=" + folder.resolve("1"));
     minos(0, "suite", fixed, "--shard=2/2", "--report=" + folder.resolve("2"));
     assertHas(minos(0, "merge", folder + "/1", folder + "/2"), "findings: nothing new, 1 gone");

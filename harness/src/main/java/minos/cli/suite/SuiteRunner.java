@@ -82,7 +82,10 @@ final class SuiteRunner {
       boolean shrinks,
       FindingMatcher matcher) {}
 
-  private record Started(int index, CaseRun run) {}
+  /**
+   * @param asRun the case with the seed and the faults of this run
+   */
+  private record Started(int index, SuiteCase asRun, CaseRun run) {}
 
   SuiteRunner(Rules rules, CaseRunFactory runs, SuiteFolder folder, SuitePrinter printer) {
     this.rules = rules;
@@ -126,7 +129,7 @@ final class SuiteRunner {
       try {
         Optional<ParallelRuns.Ended<Started, CaseRunResult>> one = pool.next(POLL_INTERVAL);
         if (one.isPresent()) {
-          handle(one.get().job().index(), one.get().result());
+          handle(one.get().job(), one.get().result());
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -182,7 +185,7 @@ final class SuiteRunner {
         return;
       } else if (fitsBudget(one)) {
         next.remove();
-        start(index, one);
+        start(index);
       }
     }
   }
@@ -233,14 +236,27 @@ final class SuiteRunner {
         .forEach(it -> toShrink.add(it.symptom()));
   }
 
-  private void start(int index, SuiteCase one) throws FileAccessException, BadArguments {
-    SuiteCase behind =
-        runs.without(rules.matcher().quarantinedTriggers(one.store()), progress.next(index));
+  private void start(int index) throws FileAccessException, BadArguments {
+    SuiteCase behind = behindKnownBugs(index);
     CaseRun run = runs.start(index, behind, progress.attempts(index).size() + 1);
-    pool.start(new Started(index, run), run::execute);
+    pool.start(new Started(index, behind, run), run::execute);
   }
 
-  private void handle(int index, Attempt<CaseRunResult> result) throws FileAccessException {
+  private SuiteCase behindKnownBugs(int index) {
+    SuiteCase next = progress.next(index);
+    return runs.without(rules.matcher().quarantinedTriggers(next.store()), next);
+  }
+
+  /** Whether a run has met a quarantined bug whose trigger was not known at its start. */
+  private boolean canNowLookBehind(Started ended) {
+    return progress.outcome(ended.index()).status() == CaseStatus.QUARANTINED
+        && !behindKnownBugs(ended.index())
+            .option(SuiteCase.FAULTS)
+            .equals(ended.asRun().option(SuiteCase.FAULTS));
+  }
+
+  private void handle(Started ended, Attempt<CaseRunResult> result) throws FileAccessException {
+    int index = ended.index();
     runs.release(index);
     if (result instanceof Attempt.Failed<CaseRunResult>) {
       stop("the results could not be written");
@@ -251,6 +267,7 @@ final class SuiteRunner {
       finish(
           index,
           isReplay(index)
+                  || progress.attempts(index).stream().anyMatch(it -> it.finding().isPresent())
               ? reportUnstarted(index)
               : CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;
@@ -258,17 +275,19 @@ final class SuiteRunner {
     if (stopReason == null && !attempt.ending().isError()) {
       forecast.took(asked, attempt.times().wall());
     }
-    SuiteCase tried = progress.next(index);
+
     progress.attempted(index, attempt);
     reserveTimeToShrink(asked, attempt);
     folder.append(new AttemptJson.Line(index, elapsed(), attempt));
-    if (!progress.shouldRetry(index)) {
+    if (canNowLookBehind(ended)) {
+      pending.addFirst(index);
+    } else if (!progress.shouldRetry(index)) {
       finish(index, progress.outcome(index));
     } else if (isReplay(index)) {
       // Scenarios take turns, since their time may not suffice for all.
       pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
     } else {
-      printer.retrying(tried, attempt);
+      printer.retrying(ended.asRun(), attempt);
       pending.addFirst(index);
     }
     if (stopReason == null && stopsAfterFailure() && !asked.isSimulated()) {

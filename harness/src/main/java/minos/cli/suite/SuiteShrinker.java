@@ -20,6 +20,7 @@ import minos.results.Scenario;
 import minos.scenario.SightingShrinker;
 import minos.shrink.ShrinkDeadline;
 import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
 import minos.suite.NightBudget;
 import minos.suite.SuiteCase;
 import minos.suite.finding.Sighting;
@@ -39,7 +40,11 @@ final class SuiteShrinker {
   /**
    * @param index of the case
    */
-  private record Candidate(int index, CaseReport report, Sighting sighting) {}
+  private record Candidate(int index, CaseReport report, int attempt, Sighting sighting) {
+    CaseRunResult run() {
+      return report.attempts().get(attempt);
+    }
+  }
 
   SuiteShrinker(SuiteRunner.Rules rules, CaseParser options, Path results, SuitePrinter printer) {
     this.rules = rules;
@@ -65,17 +70,20 @@ final class SuiteShrinker {
                     ? Duration.ZERO
                     : new NightBudget(rules.budget()).forShrinking(elapsed.get(), symptoms));
         CaseReport report = cases.get(next.index());
-        cases.set(next.index(), report.with(report.finding().orElseThrow().with(shrunk)));
+        cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
         rules.matcher().add(shrunk);
       } catch (FileAccessException e) {
         // The night's verdict and report are worth more than a scenario.
         printer.notShrunk(String.valueOf(e.getMessage()));
       }
       // The trigger that is known now may explain other failures.
-      waiting.removeIf(
-          it -> !rules.matcher().needsShrinking(it.report().testCase(), it.sighting()));
+      waiting.removeIf(this::isExplained);
     }
     return cases;
+  }
+
+  private boolean isExplained(Candidate one) {
+    return !rules.matcher().needsShrinking(one.report().testCase(), one.sighting());
   }
 
   /** Keeps what it has, and starts no further run. From any thread. */
@@ -89,20 +97,19 @@ final class SuiteShrinker {
     List<Candidate> all = new ArrayList<>();
     for (int index = 0; index < cases.size(); index++) {
       CaseReport each = cases.get(index);
-      for (Sighting sighting :
-          each.last()
-              .map(run -> FindingMatcher.sightings(each.testCase(), run))
-              .orElse(List.of())) {
-        if (rules.matcher().needsShrinking(each.testCase(), sighting)) {
-          all.add(new Candidate(index, each, sighting));
+      for (int attempt = 0; attempt < each.attempts().size(); attempt++) {
+        for (Sighting sighting :
+            FindingMatcher.sightings(each.testCase(), each.attempts().get(attempt))) {
+          all.add(new Candidate(index, each, attempt, sighting));
         }
       }
     }
+    all.removeIf(this::isExplained);
     all.sort(
         Comparator.comparing((Candidate it) ->
                 rules.matcher().quarantineOf(it.report().testCase(), it.sighting()).isPresent())
             .thenComparing(it -> it.sighting().possibleCauses().size())
-            .thenComparing(it -> it.report().attempts().getLast().times().wall()));
+            .thenComparing(it -> it.run().times().wall()));
     return all;
   }
 
@@ -116,7 +123,7 @@ final class SuiteShrinker {
     ShrinkDeadline end = new ShrinkDeadline(new RealTime(), time);
     deadline = end;
     RecordedRun recorded =
-        RecordedRun.in(new RunFolder(results.resolve(candidate.report().folder().orElseThrow())));
+        RecordedRun.in(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Sighting shrunk =
         new SightingShrinker(recorded, run.workload(), run.system(), end)
             .shrink(candidate.sighting());

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class FindingMatcher {
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
   private final Map<FindingKey, FailureRate> replays = new HashMap<>();
   private final Set<FindingKey> shrunk = new HashSet<>();
+  private final Set<FindingKey> recognized = new LinkedHashSet<>();
 
   /**
    * @param report of the night so far
@@ -95,7 +97,8 @@ public final class FindingMatcher {
     triggers.stream()
         .map(it -> new FindingKey(sighting.symptom(), Optional.of(it)))
         .filter(key -> quarantineOf(key).isPresent())
-        .forEach(this::register);
+        .forEach(recognized::add);
+    recognized.forEach(this::register);
   }
 
   /** The finding whose own scenario a case replays. */
@@ -206,6 +209,10 @@ public final class FindingMatcher {
             key.symptom().store().equals(store)
                 && isStillThere(key)
                 && quarantineOf(key).isPresent())
+        // Without a scenario, only the cases can show that it is still there.
+        .filter(key ->
+            recognized.contains(key)
+                || memory.find(key).flatMap(it -> it.example().scenario()).isPresent())
         .flatMap(key -> key.trigger().stream())
         .filter(groups -> !groups.isEmpty())
         .toList();

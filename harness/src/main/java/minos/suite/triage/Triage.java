@@ -174,11 +174,7 @@ public final class Triage {
             best.key().equals(key)
                 ? best
                 : new Sighting(
-                    key.symptom(),
-                    best.why(),
-                    key.trigger().orElseThrow(),
-                    true,
-                    Optional.empty()));
+                    key.symptom(), best.why(), key.trigger().orElseThrow(), true, best.scenario()));
   }
 
   private FindingHistory.Entry entry(Sighting example, FindingStatus status, List<Failure> its) {
@@ -261,7 +257,7 @@ public final class Triage {
         .map(tracked ->
             matcher
                 .report(one, each.attempts())
-                .with(each.finding().orElseThrow().trackedAs(tracked)))
+                .withFinding(each.attempts().size() - 1, it -> it.trackedAs(tracked)))
         .orElse(each);
   }
 }
