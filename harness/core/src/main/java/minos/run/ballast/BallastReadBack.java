@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +13,9 @@ import java.util.Set;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.NodeSwitches;
 import minos.run.readback.ReadBackLoop;
+import minos.run.readback.SideReaders;
 
 /** Reads every key of ballast at each node, after all faults are healed. Begins at once. */
 final class BallastReadBack implements AutoCloseable {
@@ -46,17 +49,16 @@ final class BallastReadBack implements AutoCloseable {
     for (String name : setting.nodes()) {
       NodeReads node = new NodeReads(name, answering.contains(name));
       nodes.add(node);
-      for (int reader = 0; reader < setting.plan().clients(); reader++) {
-        node.loop.startReader(List.of(name), setting.clients());
-      }
+      node.start();
     }
   }
 
-  private final class NodeReads {
+  private final class NodeReads implements ReadBackLoop.Check {
     private final String name;
-    private final ReadBackLoop<BallastLedger.Key> loop =
-        new ReadBackLoop<>(ledger.keys(), this::begin, this::check, setting.time());
-    private final Map<BallastLedger.Key, Long> began = new HashMap<>();
+    private final SideReaders readers =
+        new SideReaders(setting.plan().clients(), setting.clients(), setting.time(), this);
+    private final Map<Invocation, BallastLedger.Key> unread = new LinkedHashMap<>();
+    private final Map<Invocation, Long> began = new HashMap<>();
     private long progressNanos = nanos();
     private boolean answers;
 
@@ -65,17 +67,24 @@ final class BallastReadBack implements AutoCloseable {
       this.answers = answers;
     }
 
-    private Invocation begin(BallastLedger.Key key) {
-      began.put(key, nanos());
-      return key.beginRead();
+    void start() {
+      ledger.keys().forEach(key -> unread.put(NodeSwitches.at(name, key.beginRead()), key));
+      readers.start(List.copyOf(unread.keySet()));
     }
 
-    private ReadBackLoop.Decision check(BallastLedger.Key key, Map<String, Completion> byNode) {
-      Completion completion = Objects.requireNonNull(byNode.get(name));
+    @Override
+    public Invocation begin(Invocation request) {
+      began.put(request, nanos());
+      return request;
+    }
+
+    @Override
+    public ReadBackLoop.Decision ended(Invocation request, Completion completion) {
+      BallastLedger.Key key = Objects.requireNonNull(unread.get(request));
       boolean isOk = completion.type() == Op.Type.OK;
       answers |= isOk;
       BallastCall read =
-          BallastCall.of(name, Objects.requireNonNull(began.remove(key)), nanos(), completion);
+          BallastCall.of(name, Objects.requireNonNull(began.remove(request)), nanos(), completion);
       Optional<WrongBallast> wrong =
           isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
       boolean mayBeLate =
@@ -83,12 +92,13 @@ final class BallastReadBack implements AutoCloseable {
       if (isOk && !mayBeLate) {
         wrong.ifPresent(violations::add);
         shown.add(key);
+        unread.remove(request);
         progressNanos = nanos();
         lastProgressNanos = progressNanos;
-        return ReadBackLoop.Decision.ACCEPT;
+        return ReadBackLoop.Decision.CONTINUE;
       }
       if (isWorthWaiting(isOk)) {
-        return ReadBackLoop.Decision.RETRY_AFTER_OTHER_KEYS;
+        return ReadBackLoop.Decision.RETRY;
       }
       wrong.ifPresent(it -> violations.add(it.and("It did not catch up after the healing.")));
       return ReadBackLoop.Decision.GIVE_UP;
@@ -104,7 +114,7 @@ final class BallastReadBack implements AutoCloseable {
   }
 
   boolean isDone() {
-    return nodes.stream().allMatch(node -> node.loop.isDone());
+    return nodes.stream().allMatch(node -> node.readers.isDone());
   }
 
   int keysShown() {
@@ -112,10 +122,7 @@ final class BallastReadBack implements AutoCloseable {
   }
 
   List<String> completeNodes() {
-    return nodes.stream()
-        .filter(node -> node.loop.hasAcceptedAll())
-        .map(node -> node.name)
-        .toList();
+    return nodes.stream().filter(node -> node.unread.isEmpty()).map(node -> node.name).toList();
   }
 
   private long nanos() {
@@ -124,6 +131,6 @@ final class BallastReadBack implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(node -> node.loop.close());
+    nodes.forEach(node -> node.readers.close());
   }
 }

@@ -26,13 +26,16 @@ import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
 import minos.run.readback.ObjectReads;
+import minos.run.readback.ReadBackLoop;
+import minos.run.readback.ReadBackLoop.Decision;
+import minos.run.readback.ReadBackLoop.Round;
 import minos.run.readback.ReadBackRounds;
 import minos.run.trust.ClientRecoveryCheck;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the final reads: first those of the workload, then those of all other changed objects. */
-final class FinalReadRunner {
+final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
   /**
@@ -46,14 +49,13 @@ final class FinalReadRunner {
     /** The other changed objects, at each node that answers. */
     EACH_NODE,
     /** Objects that no node has shown yet, at any node, each repeated until it succeeds. */
-    REST,
-    DONE
+    REST
   }
 
   private final RunPlan plan;
-  private final LogicalProcesses processes;
+  private final UnaryOperator<Invocation> marker;
   private final HistoryRecorder recorder;
-  private final GeneratedOperationStarter feeder;
+  private final ReadBackLoop loop;
   private final List<Invocation> missing = new ArrayList<>();
   private final ObjectReads objectReads = new ObjectReads();
   private final Set<String> askedNodes = new TreeSet<>();
@@ -73,30 +75,35 @@ final class FinalReadRunner {
   /** The last answer of each node, as far as clients tell which node answered. */
   private final Map<String, String> answers = new TreeMap<>();
 
+  /**
+   * @param marker may add fields to each read
+   */
   FinalReadRunner(
-      Generator reads,
+      UnaryOperator<Invocation> marker,
       RunPlan plan,
       LogicalProcesses processes,
       Time time,
       HistoryRecorder recorder,
       Duration takeover) {
     this.plan = plan;
-    this.processes = processes;
+    this.marker = marker;
     this.recorder = recorder;
-    this.feeder = new GeneratedOperationStarter(reads, processes, time, recorder, this::ended);
+    this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
     this.begin = recorder.nanos();
     this.takeoverNanos = takeover.toNanos();
     this.limitNanos = plan.limits().recovery(takeover).toNanos();
     this.deadlineNanos = begin + limitNanos;
   }
 
-  /**
-   * @param marker may add fields to each read
-   */
-  void start(UnaryOperator<Invocation> marker) {
+  void start(Generator workloadReads) {
     recorder.changed().beginFinalReads();
-    feeder.onPause(this::allowForPause);
-    feeder.replacing(marker).start();
+    loop.onPause(this::allowForPause);
+    loop.start(workloadReads);
+  }
+
+  @Override
+  public Invocation begin(Invocation read) {
+    return marker.apply(read);
   }
 
   /** A workload's own pause, as between two drains of a queue, is no delay of the store. */
@@ -117,26 +124,24 @@ final class FinalReadRunner {
 
   /** Starts the reads that are due; after the time limit, records the missing ones. */
   void advance() {
-    if (isLate() && !feeder.isEmpty()) {
-      feeder.left().forEach(this::addMissing);
-      feeder.stop();
+    if (isLate()) {
+      loop.giveUp().forEach(this::addMissing);
     }
-    while (stage != Stage.DONE && feeder.isEmpty() && processes.open() == 0) {
-      startNextReads();
-    }
+    loop.advance();
   }
 
   boolean isDone() {
-    return stage == Stage.DONE;
+    return loop.isDone();
   }
 
-  /** Starts the next reads, when all earlier ones have ended. */
-  private void startNextReads() {
+  @Override
+  public Optional<Round> nextRound() {
     ChangedObjects changed = recorder.changed();
     // A script has the final reads of its run, or those that shrinking has left.
     if (!missing.isEmpty() || plan.operations().script().isPresent() || (isCutShort && isLate())) {
-      stage = Stage.DONE;
-    } else if (stage == Stage.WORKLOAD) {
+      return Optional.empty();
+    }
+    if (stage == Stage.WORKLOAD) {
       enter(Stage.EACH_NODE);
       rounds =
           Optional.of(
@@ -146,20 +151,17 @@ final class FinalReadRunner {
                   node -> objectReads.of(changed.unreadAt(node)).filter(ObjectReads::isPure),
                   recorder.nanos(),
                   takeoverNanos));
-    } else if (stage == Stage.EACH_NODE) {
-      long pause = rounds.orElseThrow().isFlowing() ? 0 : RETRY_NANOS;
-      startOrEnter(rounds.orElseThrow().next(recorder.nanos()), pause, Stage.REST);
-    } else {
-      startOrEnter(objectReads.of(changed.unread()).toList(), 0, Stage.DONE);
     }
-  }
-
-  private void startOrEnter(List<Invocation> next, long pauseNanos, Stage otherwise) {
-    if (next.isEmpty()) {
-      enter(otherwise);
-    } else {
-      feeder.add(Generators.from(recorder.nanos() + pauseNanos, Generators.each(next)));
+    if (stage == Stage.EACH_NODE) {
+      boolean isRetry = !rounds.orElseThrow().isFlowing();
+      List<Invocation> next = rounds.orElseThrow().next(recorder.nanos());
+      if (!next.isEmpty()) {
+        return Optional.of(new Round(Generators.each(next), isRetry));
+      }
+      enter(Stage.REST);
     }
+    List<Invocation> rest = objectReads.of(changed.unread()).toList();
+    return rest.isEmpty() ? Optional.empty() : Optional.of(new Round(Generators.each(rest), false));
   }
 
   private void enter(Stage next) {
@@ -207,7 +209,8 @@ final class FinalReadRunner {
         reads, List.copyOf(missing), nanos, Optional.ofNullable(lastError), byNode);
   }
 
-  private void ended(Invocation invocation, Completion actual) {
+  @Override
+  public Decision ended(Invocation invocation, Completion actual) {
     Completion completion = isFirstAndLate(actual) ? tooLate(actual) : actual;
     Object error = completion.extra().get("error");
     Object node = completion.extra().get("node");
@@ -232,9 +235,9 @@ final class FinalReadRunner {
     } else if (!isOk && isLate()) {
       addMissing(Generators.once(invocation));
     } else if (!isOk) {
-      Generator again = Generators.once(nextAttempt(invocation));
-      feeder.add(Generators.from(recorder.nanos() + RETRY_NANOS, again));
+      return Decision.RETRY;
     }
+    return Decision.CONTINUE;
   }
 
   /** A store that promises to recover in 1 s has not done so by holding all reads for 3 s. */
@@ -262,7 +265,8 @@ final class FinalReadRunner {
     }
   }
 
-  private Invocation nextAttempt(Invocation failed) {
+  @Override
+  public Invocation nextAttempt(Invocation failed) {
     Invocation next = plan.operations().nextAttempt().apply(failed);
     return plan.clients().areRouted()
             && recorder.nanos() - begin < SAME_NODE_NANOS

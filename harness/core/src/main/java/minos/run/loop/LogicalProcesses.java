@@ -13,6 +13,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.ClientPool;
 import minos.run.NodeSwitches;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The processes of a run, each with its client and at most one open operation. After an operation
  * of unknown outcome, a new process with a new client replaces the old one.
  */
-final class LogicalProcesses implements AutoCloseable {
+final class LogicalProcesses implements ClientPool, AutoCloseable {
   /**
    * The name of the operation that changes nothing, so that it counts as failed after a timeout.
    */
@@ -63,13 +64,13 @@ final class LogicalProcesses implements AutoCloseable {
     }
   }
 
-  /** Sets the task that runs whenever a process becomes free. */
-  void onFree(Runnable task) {
+  @Override
+  public void onFree(Runnable task) {
     onFree = task;
   }
 
-  /** The next free process, or null if all are busy. */
-  @Nullable Integer nextFree() {
+  @Override
+  public @Nullable Integer nextFree() {
     Place place = free.peek();
     return place == null ? null : place.process;
   }
@@ -86,12 +87,13 @@ final class LogicalProcesses implements AutoCloseable {
     return free.contains(places.get(place));
   }
 
-  int open() {
+  @Override
+  public int open() {
     return places.size() - free.size();
   }
 
-  /** Starts an operation on the next free process. */
-  void begin(Invocation invocation, Consumer<Completion> ended) {
+  @Override
+  public void begin(Invocation invocation, Consumer<Completion> ended) {
     free.remove().begin(invocation, ended);
   }
 
@@ -107,6 +109,9 @@ final class LogicalProcesses implements AutoCloseable {
   /** Closes all clients, even if some throw; later completions are ignored. */
   @Override
   public void close() {
+    if (closed) {
+      return;
+    }
     closed = true;
     List<RuntimeException> failures = new ArrayList<>();
     for (Place place : places) {

@@ -1,13 +1,13 @@
 package minos.run.loop;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
+import minos.time.Time;
 
 /** Performs the steps of a run one after the other, and records when its phases change. */
 final class RunSteps {
@@ -15,6 +15,11 @@ final class RunSteps {
    * @param isDone only looks; it starts and stops nothing
    */
   record Step(Phase phase, Runnable start, BooleanSupplier isDone) {
+    /** A step after the history has ended. It runs the event loop itself, if it needs that. */
+    static Step afterHistory(Runnable work) {
+      return new Step(Phase.DONE, work, () -> true);
+    }
+
     /** The same step, but neither started nor awaited once a condition holds. */
     Step unless(BooleanSupplier isSkipped) {
       return new Step(
@@ -28,40 +33,58 @@ final class RunSteps {
     }
   }
 
-  private final Deque<Step> left;
+  private final Time time;
+  private final Runnable afterTask;
   private final LongSupplier clock;
   private final Runnable onNewPhase;
   private final List<RunResult.Span> spans = new ArrayList<>();
+  private Phase phase = Phase.LOAD;
 
-  RunSteps(List<Step> steps, LongSupplier clock, Runnable onNewPhase) {
-    this.left = new ArrayDeque<>(steps);
+  /**
+   * @param afterTask runs after each task of the event loop, until the history has ended
+   */
+  RunSteps(Time time, Runnable afterTask, LongSupplier clock, Runnable onNewPhase) {
+    this.time = time;
+    this.afterTask = afterTask;
     this.clock = clock;
     this.onNewPhase = onNewPhase;
   }
 
-  /** Starts the current step. */
-  void start() {
-    if (!left.isEmpty()) {
-      left.getFirst().start().run();
+  /** Runs the event loop on the calling thread until all steps are done. */
+  void perform(List<Step> steps) {
+    for (Step step : steps) {
+      boolean beginsPhase = step.phase() != phase;
+      if (beginsPhase) {
+        enter(step.phase());
+      }
+      step.start().run();
+      if (phase != Phase.DONE) {
+        await(step, beginsPhase);
+      }
     }
   }
 
-  /** Moves past the steps that are done, but by one phase at most. */
-  void advance() {
-    Phase before = phase();
-    while (!left.isEmpty() && phase() == before && left.getFirst().isDone().getAsBoolean()) {
-      left.removeFirst();
-      if (phase() != before) {
-        long began = spans.isEmpty() ? 0 : spans.getLast().endNanos();
-        spans.add(new RunResult.Span(before, began, clock.getAsLong()));
-        onNewPhase.run();
+  private void enter(Phase next) {
+    long began = spans.isEmpty() ? 0 : spans.getLast().endNanos();
+    spans.add(new RunResult.Span(phase, began, clock.getAsLong()));
+    phase = next;
+    onNewPhase.run();
+  }
+
+  /** A phase lasts for at least one task: the times in simulated histories depend on that. */
+  private void await(Step step, boolean beginsPhase) {
+    AtomicBoolean needsTask = new AtomicBoolean(beginsPhase);
+    time.runUntil(() -> {
+      if (needsTask.getAndSet(false)) {
+        return false;
       }
-      start();
-    }
+      afterTask.run();
+      return step.isDone().getAsBoolean();
+    });
   }
 
   Phase phase() {
-    return left.isEmpty() ? Phase.DONE : left.getFirst().phase();
+    return phase;
   }
 
   List<RunResult.Span> spans() {

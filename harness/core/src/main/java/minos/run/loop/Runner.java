@@ -17,6 +17,7 @@ import minos.fault.inject.Nemesis;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.ClientPlan;
 import minos.run.Coverage;
 import minos.run.Depth;
 import minos.run.NodeSwitches;
@@ -29,6 +30,7 @@ import minos.run.SideClient;
 import minos.run.ballast.BallastLoad;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunSteps.Step;
+import minos.run.trust.ClusterRecoveryCheck;
 import minos.run.trust.RunObservations;
 import minos.time.RealTime;
 import minos.time.Time;
@@ -65,6 +67,10 @@ public final class Runner {
   private Generator loadFinalReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
+  private Optional<RunResult> result = Optional.empty();
+  private long endNanos;
+  private Optional<String> unsettled = Optional.empty();
+  private Optional<String> livenessFailure = Optional.empty();
   private long completedBeforeLastSecond;
   private long completedInLastSecond;
   private volatile boolean stopAsked;
@@ -130,7 +136,7 @@ public final class Runner {
         };
     this.faults =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
-    this.steps = new RunSteps(listSteps(), recorder::nanos, this::reportStatus);
+    this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     if (plan.faults().schedule().isReactive()) {
       watchStore(() -> {
         router.ifPresent(it -> leaders.last().ifPresent(it::elected));
@@ -166,8 +172,7 @@ public final class Runner {
 
   private GeneratedOperationStarter generatedLoad() {
     GeneratedOperationStarter generated =
-        new GeneratedOperationStarter(
-            plan.operations().load(), processes, time, recorder, (request, response) -> {});
+        new GeneratedOperationStarter(plan.operations().load(), processes, time, recorder);
     return plan.clients().areRouted()
         ? generated
             .keeping(processes.reserve())
@@ -184,15 +189,7 @@ public final class Runner {
    *     could not be healed are suppressed exceptions
    */
   public RunResult run() {
-    try (processes;
-        replicas) {
-      return runToEnd();
-    } catch (RunAbortedException e) {
-      throw e;
-    } catch (RuntimeException | Error e) {
-      nemesis.healNow().forEach(left -> e.addSuppressed(new IllegalStateException(left)));
-      throw e;
-    }
+    return perform(listSteps(FinalCheck.NONE, Optional.empty()));
   }
 
   /**
@@ -202,20 +199,29 @@ public final class Runner {
    * @param test the one that the plan was made of
    */
   public RunObservations run(RunnableTest test, FinalCheck check) {
-    RunResult result = run();
-    long endNanos = time.nanos();
-    if (check.sendsRequests()) {
-      result =
-          new FinalRequestCheck(cluster, time, plan, () -> stopAsked).complete(result, unusedLoad);
-    }
-    return check.findings(test, cluster, result, endNanos);
+    ClientPlan clients = test.test().clients();
+    var recovery =
+        new ClusterRecoveryCheck(cluster, test.workload(), clients.options(test.test().seed()));
+    RunResult whole = perform(listSteps(check, Optional.of(recovery)));
+    return new RunObservations(
+        whole,
+        endNanos,
+        cluster.sighting(),
+        unsettled,
+        livenessFailure,
+        clients.settings().availability());
   }
 
-  private RunResult runToEnd() {
-    try {
-      steps.start();
-      time.runUntil(() -> advance() == Phase.DONE);
-      return result();
+  private RunResult perform(List<Step> all) {
+    try (processes;
+        replicas) {
+      steps.perform(all);
+      return result.orElseThrow();
+    } catch (RunAbortedException e) {
+      throw e;
+    } catch (RuntimeException | Error e) {
+      nemesis.healNow().forEach(left -> e.addSuppressed(new IllegalStateException(left)));
+      throw e;
     } finally {
       ballast.ifPresent(BallastLoad::close);
     }
@@ -244,15 +250,12 @@ public final class Runner {
     stopAsked = true;
   }
 
-  /** Called after each task; enters the next phase as soon as possible. */
-  private Phase advance() {
+  private void afterTask() {
     recorder.throwIfFailed();
     finalReads.ifPresent(FinalReadRunner::advance);
-    steps.advance();
-    return steps.phase();
   }
 
-  private List<Step> listSteps() {
+  private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
     BooleanSupplier isCutShort = () -> stopAsked || finalReads.orElseThrow().hasMissing();
     BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBack).orElse(true);
     Runnable settle = () -> replicas.startSettling(workloadFinalReads());
@@ -264,7 +267,16 @@ public final class Runner {
         new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopAsked),
         new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
         new Step(Phase.FINAL_READS, this::readBallastBack, isReadBack).unless(isCutShort),
-        new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort));
+        new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort),
+        Step.afterHistory(this::endHistory),
+        Step.afterHistory(this::sendFinalRequests).unless(() -> !check.sendsRequests()),
+        Step.afterHistory(() -> unsettled = result.flatMap(recovery.orElseThrow()::unsettled))
+            .unless(() ->
+                check != FinalCheck.REQUESTS_AND_SETTLING
+                    || wasStopped()
+                    || cluster.sighting().isPresent()),
+        Step.afterHistory(() -> livenessFailure = result.flatMap(recovery.orElseThrow()::violation))
+            .unless(() -> check != FinalCheck.LIVENESS || wasStopped()));
   }
 
   private void startLoad() {
@@ -313,14 +325,32 @@ public final class Runner {
   private void beginFinalReads() {
     FinalReadRunner reads =
         new FinalReadRunner(
-            workloadFinalReads(), plan, processes, time, recorder, cluster.takeover());
+            replicas::markIfSettled, plan, processes, time, recorder, cluster.takeover());
     finalReads = Optional.of(reads);
-    reads.start(replicas::markIfSettled);
+    reads.start(workloadFinalReads());
   }
 
   private void readBallastBack() {
     Duration patience = plan.limits().recovery(cluster.takeover());
     ballast.ifPresent(it -> it.startReadBack(finalReads.orElseThrow().answeringNodes(), patience));
+  }
+
+  /** Closes the clients, so that the later steps find an idle store. */
+  private void endHistory() {
+    result = Optional.of(collectResult());
+    ballast.ifPresent(BallastLoad::close);
+    replicas.close();
+    processes.close();
+    endNanos = time.nanos();
+  }
+
+  private boolean wasStopped() {
+    return result.orElseThrow().stopped();
+  }
+
+  private void sendFinalRequests() {
+    var requests = new FinalRequestCheck(cluster, time, plan, () -> stopAsked);
+    result = result.map(it -> requests.complete(it, unusedLoad));
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
@@ -354,7 +384,7 @@ public final class Runner {
             leaders.current()));
   }
 
-  private RunResult result() {
+  private RunResult collectResult() {
     FinalReadRunner reads = finalReads.orElseThrow();
     List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
     Coverage.ReadBack readBack = recorder.changed().count(asked);

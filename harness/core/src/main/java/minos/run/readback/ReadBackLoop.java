@@ -1,123 +1,122 @@
 package minos.run.readback;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import minos.cluster.Client.Completion;
+import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
-import minos.run.SideClient;
+import minos.generate.Generators;
+import minos.run.ClientPool;
+import minos.run.GeneratorQueue;
 import minos.time.Time;
 
 /**
- * Reads keys at nodes beside the history, each until a check accepts the answers or gives up. Used
- * on the run's event loop.
+ * Reads objects back after the healing, in rounds, and repeats reads until a check accepts their
+ * answers or gives up. Its clients decide whether the reads are part of the history. Used on the
+ * run's event loop.
  */
-public final class ReadBackLoop<K> implements AutoCloseable {
-  private static final long RETRY_NANOS = 100_000_000;
-
-  /** What to do after the answers for a key. */
+public final class ReadBackLoop {
+  /** What to do after an answer. */
   public enum Decision {
-    ACCEPT,
+    CONTINUE,
+    /** Repeats the read after a pause, and after the other reads of its round. */
     RETRY,
-    RETRY_AFTER_OTHER_KEYS,
+    /** Drops the rest of the round. */
     GIVE_UP
   }
 
-  private final Deque<K> left;
-  private final int keys;
-  private final Function<K, Invocation> request;
-  private final BiFunction<K, Map<String, Completion>, Decision> check;
-  private final Time time;
+  /**
+   * @param isRetry whether to pause before it
+   */
+  public record Round(Generator reads, boolean isRetry) {}
 
-  /** Each reader has a client for each node. */
-  private final List<Map<String, SideClient>> readers = new ArrayList<>();
+  /** Chooses the reads, and examines their answers. */
+  public interface Check {
+    Decision ended(Invocation read, Completion answer);
 
-  private int busy;
-  private int accepted;
+    /** Called when all earlier reads have ended; empty ends the loop. */
+    default Optional<Round> nextRound() {
+      return Optional.empty();
+    }
+
+    /** Called right before a read is sent; may add fields to it. */
+    default Invocation begin(Invocation read) {
+      return read;
+    }
+
+    default Invocation nextAttempt(Invocation failed) {
+      return failed;
+    }
+  }
+
+  private final Check check;
+  private final ClientPool clients;
+  private final LongSupplier clock;
+  private final long retryNanos;
+  private final GeneratorQueue queue;
+  private boolean isDone;
 
   /**
-   * @param check gets a key with the answer of each node
+   * @param clock the one that the generators go by
    */
   public ReadBackLoop(
-      List<K> keys,
-      Function<K, Invocation> request,
-      BiFunction<K, Map<String, Completion>, Decision> check,
-      Time time) {
-    this.left = new ArrayDeque<>(keys);
-    this.keys = keys.size();
-    this.request = request;
+      Check check, ClientPool clients, Time time, LongSupplier clock, long retryNanos) {
     this.check = check;
-    this.time = time;
+    this.clients = clients;
+    this.clock = clock;
+    this.retryNanos = retryNanos;
+    this.queue = new GeneratorQueue(clients, time, clock, this::send);
   }
 
-  /** Starts a further reader, which asks all these nodes for one key at a time. */
-  public void startReader(List<String> nodes, SideClient.Source source) {
-    Map<String, SideClient> clients = new LinkedHashMap<>();
-    nodes.forEach(node -> clients.put(node, source.open()));
-    readers.add(clients);
-    busy++;
-    readNext(clients);
+  /** Reports each pause, in nanoseconds. */
+  public void onPause(LongConsumer listener) {
+    queue.onPause(listener);
   }
 
-  private void readNext(Map<String, SideClient> clients) {
-    if (left.isEmpty() || clients.isEmpty()) {
-      busy--;
-      return;
-    }
-    K key = left.remove();
-    Map<String, Completion> answers = new TreeMap<>();
-    clients.forEach((node, client) ->
-        client.send(
-            request.apply(key),
-            node,
-            answer -> {
-              answers.put(node, answer);
-              if (answers.size() == clients.size()) {
-                proceed(clients, key, check.apply(key, answers));
-              }
-            }));
+  public void start(Generator firstRound) {
+    queue.start(firstRound);
   }
 
-  private void proceed(Map<String, SideClient> clients, K key, Decision decision) {
-    switch (decision) {
-      case ACCEPT -> accepted++;
-      case RETRY -> left.addFirst(key);
-      case RETRY_AFTER_OTHER_KEYS -> left.addLast(key);
-      case GIVE_UP -> left.clear();
-    }
-    if (decision == Decision.ACCEPT || decision == Decision.GIVE_UP) {
-      readNext(clients);
-    } else {
-      time.after(RETRY_NANOS, () -> readNext(clients));
+  /** Starts the next round if all earlier reads have ended. */
+  public void advance() {
+    while (!isDone && queue.isEmpty() && clients.open() == 0) {
+      check.nextRound().ifPresentOrElse(this::add, () -> isDone = true);
     }
   }
 
-  /** Goes on without a node, which must have no open read. */
-  void drop(String node) {
-    readers.forEach(clients -> Objects.requireNonNull(clients.remove(node)).close());
+  private void add(Round round) {
+    queue.add(
+        Generators.from(clock.getAsLong() + (round.isRetry() ? retryNanos : 0), round.reads()));
   }
 
-  List<String> nodes() {
-    return readers.stream().flatMap(clients -> clients.keySet().stream()).distinct().toList();
+  private void send(Invocation generated) {
+    Invocation read = check.begin(generated);
+    clients.begin(
+        read,
+        answer -> {
+          queue.followUp(read, answer, this::decide);
+          decide(read, answer);
+        });
+  }
+
+  private void decide(Invocation read, Completion answer) {
+    switch (check.ended(read, answer)) {
+      case CONTINUE -> {}
+      case RETRY -> add(new Round(Generators.once(check.nextAttempt(read)), true));
+      case GIVE_UP -> queue.clear();
+    }
+  }
+
+  /** Drops the reads of this round that have not begun, and returns them. */
+  public List<Generator> giveUp() {
+    List<Generator> left = queue.left();
+    queue.clear();
+    return left;
   }
 
   public boolean isDone() {
-    return busy == 0;
-  }
-
-  public boolean hasAcceptedAll() {
-    return accepted == keys;
-  }
-
-  @Override
-  public void close() {
-    readers.forEach(clients -> clients.values().forEach(SideClient::close));
+    return isDone;
   }
 }

@@ -1,19 +1,27 @@
 package minos.run.readback;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.Verdict;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.Depth;
+import minos.run.NodeSwitches;
 import minos.run.SideClient;
+import minos.run.readback.ReadBackLoop.Decision;
+import minos.run.readback.ReadBackLoop.Round;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +29,17 @@ import org.jspecify.annotations.Nullable;
  * Asks all nodes the same questions after the healing, each until their answers are equal. Used on
  * the run's event loop.
  */
-public final class ReplicaAgreement implements AutoCloseable {
+public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable {
 
   /**
    * Nodes whose answers keep changing get this many times the patience; they may be catching up.
    */
   private static final int PATIENCES_MAX = 3;
 
-  private final ReadBackLoop<Invocation> loop;
+  private final Deque<Invocation> questions;
+  private final List<String> nodes;
+  private final SideReaders readers;
+  private final Map<String, Completion> arrived = new TreeMap<>();
   private final Time time;
   private final long patienceNanos;
   private final long endNanos;
@@ -51,8 +62,10 @@ public final class ReplicaAgreement implements AutoCloseable {
     this.patienceNanos = patience.toNanos();
     this.changedNanos = time.nanos();
     this.endNanos = changedNanos + PATIENCES_MAX * patienceNanos;
-    this.loop = new ReadBackLoop<>(questions, question -> question, this::compare, time);
-    loop.startReader(nodes, source);
+    this.questions = new ArrayDeque<>(questions);
+    this.nodes = new ArrayList<>(nodes);
+    this.readers = new SideReaders(nodes.size(), source, time, this);
+    readers.start(List.of());
   }
 
   /**
@@ -66,13 +79,32 @@ public final class ReplicaAgreement implements AutoCloseable {
     return this;
   }
 
-  private ReadBackLoop.Decision compare(Invocation question, Map<String, Completion> round) {
-    lastKey = question.key();
+  @Override
+  public Decision ended(Invocation read, Completion answer) {
+    arrived.put(SideReaders.node(read), answer);
+    return Decision.CONTINUE;
+  }
+
+  /** A round asks all nodes one question. */
+  @Override
+  public Optional<Round> nextRound() {
+    Decision decision = arrived.isEmpty() ? Decision.CONTINUE : compare(new TreeMap<>(arrived));
+    arrived.clear();
+    if (decision == Decision.GIVE_UP || questions.isEmpty() || nodes.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Invocation> reads =
+        nodes.stream().map(node -> NodeSwitches.at(node, questions.getFirst())).toList();
+    return Optional.of(new Round(Generators.each(reads), decision == Decision.RETRY));
+  }
+
+  private Decision compare(Map<String, Completion> round) {
+    lastKey = questions.getFirst().key();
     hasSeenValue |= round.values().stream().anyMatch(answer -> answer.value() != null);
     boolean counts = time.nanos() >= countsFromNanos;
     if (counts && dropsSilent && !states(round).isEmpty()) {
-      silent(round).forEach(loop::drop);
-      round.keySet().retainAll(loop.nodes());
+      nodes.removeAll(silent(round));
+      round.keySet().retainAll(nodes);
     }
     boolean agree = counts && silent(round).isEmpty() && states(round).size() == 1;
     if (agree || !states(round).equals(states(answers))) {
@@ -80,11 +112,10 @@ public final class ReplicaAgreement implements AutoCloseable {
     }
     answers = round;
     if (agree) {
-      return ReadBackLoop.Decision.ACCEPT;
+      questions.removeFirst();
+      return Decision.CONTINUE;
     }
-    return hasStalled() || time.nanos() >= endNanos
-        ? ReadBackLoop.Decision.GIVE_UP
-        : ReadBackLoop.Decision.RETRY;
+    return hasStalled() || time.nanos() >= endNanos ? Decision.GIVE_UP : Decision.RETRY;
   }
 
   private boolean hasStalled() {
@@ -109,28 +140,28 @@ public final class ReplicaAgreement implements AutoCloseable {
   }
 
   public boolean isDone() {
-    return loop.isDone();
+    return readers.isDone();
   }
 
   public Set<String> nodes() {
-    return Set.copyOf(loop.nodes());
+    return Set.copyOf(nodes);
   }
 
   /** The nodes, if they have agreed on everything; else none. */
   public List<String> agreeing() {
-    return loop.hasAcceptedAll() ? loop.nodes() : List.of();
+    return questions.isEmpty() ? List.copyOf(nodes) : List.of();
   }
 
   /** Empty if the nodes have agreed, or if the run did not wait for that. */
   public Optional<Verdict> verdict() {
-    if (loop.hasAcceptedAll() && !answers.isEmpty() && !hasSeenValue) {
+    if (questions.isEmpty() && !answers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
-    if (!isDone() || loop.hasAcceptedAll() || answers.isEmpty()) {
+    if (!isDone() || questions.isEmpty() || answers.isEmpty()) {
       return Optional.empty();
     }
     String state = lastKey == null ? "state" : "state of key " + lastKey;
@@ -165,6 +196,6 @@ public final class ReplicaAgreement implements AutoCloseable {
 
   @Override
   public void close() {
-    loop.close();
+    readers.close();
   }
 }

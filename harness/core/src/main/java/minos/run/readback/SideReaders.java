@@ -1,0 +1,99 @@
+package minos.run.readback;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.history.Op;
+import minos.run.ClientPool;
+import minos.run.SideClient;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link ReadBackLoop} on clients outside the history. Each read must name its node. */
+public final class SideReaders implements ClientPool, AutoCloseable {
+  private static final long RETRY_NANOS = 100_000_000;
+
+  private final List<SideClient> clients;
+  private final BitSet busy = new BitSet();
+  private final Time time;
+  private final ReadBackLoop loop;
+  private Runnable onFree = () -> {};
+  private int open;
+  private boolean closed;
+
+  public SideReaders(int count, SideClient.Source source, Time time, ReadBackLoop.Check check) {
+    this.clients = Stream.generate(source::open).limit(Math.max(1, count)).toList();
+    this.time = time;
+    this.loop = new ReadBackLoop(check, this, time, time::nanos, RETRY_NANOS);
+  }
+
+  public void start(List<Invocation> firstRound) {
+    loop.start(Generators.each(firstRound));
+    loop.advance();
+  }
+
+  public boolean isDone() {
+    return loop.isDone();
+  }
+
+  static String node(Invocation read) {
+    return (String) Objects.requireNonNull(read.extra().get(Client.CONTINUE_AT));
+  }
+
+  @Override
+  public @Nullable Integer nextFree() {
+    int number = busy.nextClearBit(0);
+    return closed || number == clients.size() ? null : number;
+  }
+
+  @Override
+  public void begin(Invocation read, Consumer<Completion> ended) {
+    int number = busy.nextClearBit(0);
+    busy.set(number);
+    open++;
+    clients
+        .get(number)
+        .send(
+            read,
+            node(read),
+            answer -> {
+              open--;
+              ended.accept(answer);
+              if (answer.type() == Op.Type.OK) {
+                release(number);
+              } else {
+                // Without a rest, a node that refuses at once would get thousands of reads.
+                time.after(RETRY_NANOS, () -> release(number));
+                loop.advance();
+              }
+            });
+  }
+
+  private void release(int number) {
+    busy.clear(number);
+    onFree.run();
+    loop.advance();
+  }
+
+  @Override
+  public void onFree(Runnable task) {
+    onFree = task;
+  }
+
+  @Override
+  public int open() {
+    return open;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    clients.forEach(SideClient::close);
+  }
+}
