@@ -1,11 +1,14 @@
 package minos.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
@@ -13,6 +16,9 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.hunt.BugDetector;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
@@ -78,6 +84,29 @@ class ShrinkTest {
     assertTrue(found.failing().test(least), least::toString);
     assertTrue(least.operations() <= 10, least::toString);
     assertTrue(least.faults().size() <= 5, least::toString);
+  }
+
+  @Test
+  void with_another_contradiction_than_the_wanted_one_is_only_noted() throws Exception {
+    minos.run.Test test = test("SM01", 1);
+    SimulatedRun run = run(test);
+    RunSchedule schedule = RunSchedule.of(test, new History(run.history()), run.faults(), true);
+    Finding wanted =
+        Finding.of(RunCheck.HISTORY, true, List.of("A cycle."))
+            .with(new Signature("G0", List.of()), Finding.Evidence.of(Optional.empty()));
+    var failing =
+        new FailureReproducer(
+            test,
+            ObjectWorkloads.REGISTER,
+            SYSTEM,
+            BugDetector.HISTORY,
+            Optional.of(wanted),
+            new TreeMap<>(),
+            () -> false);
+
+    assertFalse(failing.test(schedule));
+    assertEquals(
+        Set.of("contradiction cbcc9ee2: a value out of nowhere"), failing.others().keySet());
   }
 
   @Test

@@ -39,10 +39,11 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    *
    * @param title names the failure briefly, such as the invariant
    * @param details empty if the title says all
+   * @param findings the most telling first; none if the run broke off
    */
-  public record Detection(long nanos, String title, String details) {
+  public record Detection(long nanos, String title, String details, List<Finding> findings) {
     public Detection(long nanos, String title) {
-      this(nanos, title, "");
+      this(nanos, title, "", List.of());
     }
 
     public String what() {
@@ -116,9 +117,14 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       RunObservations observed =
           new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver))
               .run(run, finalCheck(detectors));
-      Verdict ofHistory =
-          new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
-      Outcome ofClients = observed.outcome(false).withHistory(ofHistory, List.of());
+      History whole = new History(history);
+      Verdict ofHistory = new TimedCheck(Limits.DEFAULT).check(whole, run.checker()).verdict();
+      Outcome ofClients =
+          observed
+              .outcome(false)
+              .withHistory(
+                  ofHistory,
+                  ofHistory.validity() == Validity.INVALID ? whole.operations() : List.of());
       requireTime(isOver);
       Map<BugDetector, Detection> seen = detections(ofClients, observed, cluster);
       seen.keySet().retainAll(detectors);
@@ -158,20 +164,37 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               .filter(check -> check != RunCheck.HISTORY)
               .map(check -> "the check of " + check.label() + " fails")
               .orElse("the history violates its model");
-      seen.put(BugDetector.HISTORY, new Detection(ended, title));
+      List<Finding> violations =
+          ofClients.findings().stream()
+              .filter(Finding::isViolation)
+              .sorted(Comparator.comparing(Finding::kind))
+              .toList();
+      seen.put(BugDetector.HISTORY, new Detection(ended, title, "", violations));
     }
+    Outcome ofNodes = observed.outcome(true);
     List<String> deaths = observed.result().servers().deaths();
     if (!deaths.isEmpty()) {
       seen.put(
-          BugDetector.NODE, new Detection(cluster.firstDeath().orElse(ended), deaths.getFirst()));
+          BugDetector.NODE,
+          new Detection(
+              cluster.firstDeath().orElse(ended),
+              deaths.getFirst(),
+              "",
+              ofNodes.foundBy(RunCheck.NODES)));
     }
     observed
         .livenessFailure()
-        .ifPresent(why -> seen.put(BugDetector.LIVENESS, new Detection(ended, why)));
+        .ifPresent(why ->
+            seen.put(
+                BugDetector.LIVENESS,
+                new Detection(ended, why, "", ofNodes.foundBy(RunCheck.LIVENESS))));
     observed
         .brokenInvariant()
         .ifPresent(it ->
-            seen.put(BugDetector.INVARIANT, new Detection(it.nanos(), it.property(), it.what())));
+            seen.put(
+                BugDetector.INVARIANT,
+                new Detection(
+                    it.nanos(), it.property(), it.what(), ofNodes.foundBy(RunCheck.INVARIANTS))));
     return seen;
   }
 

@@ -16,7 +16,7 @@ import minos.history.Operation;
 import minos.outcome.stack.Signature;
 
 /** Makes a finding of each class of symptom among the contradictions of a verdict. */
-final class Symptoms {
+public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
@@ -31,6 +31,13 @@ final class Symptoms {
   private static final int EXAMINED_MAX = 50;
 
   private Symptoms() {}
+
+  /** The read that misses a lost write; empty for other findings. */
+  public static Optional<Operation> readOfLostWrite(Finding finding) {
+    return finding.check() == RunCheck.HISTORY && finding.signature().reason().equals(LOST_WRITE)
+        ? finding.evidence().counterexample().map(Counterexample::refused)
+        : Optional.empty();
+  }
 
   /** That of the smallest contradiction comes first. */
   static List<Finding> findings(RunCheck check, Verdict verdict, List<Operation> operations) {

@@ -1,11 +1,14 @@
 package minos.shrink;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -15,6 +18,7 @@ import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.hunt.BugDetector;
 import minos.hunt.Trial;
+import minos.outcome.Finding;
 import minos.run.Test;
 import minos.run.Workload;
 
@@ -24,6 +28,9 @@ import minos.run.Workload;
  *
  * @param pattern the run's test, for all settings that are not in a schedule
  * @param detector what must detect the failure
+ * @param wanted the finding that a run must have; empty if the recorded run has failed without a
+ *     clear one
+ * @param others receives the smallest schedule with each other finding, by the title of that
  * @param isOver whether to abandon a run, which then counts as one that does not fail
  */
 public record FailureReproducer(
@@ -31,6 +38,8 @@ public record FailureReproducer(
     Workload workload,
     SystemUnderTest system,
     BugDetector detector,
+    Optional<Finding> wanted,
+    Map<String, OtherFailure> others,
     BooleanSupplier isOver)
     implements Predicate<RunSchedule> {
   /**
@@ -39,6 +48,9 @@ public record FailureReproducer(
    * @param title names what was detected in the recorded run
    */
   public record Reproduction(RunSchedule schedule, FailureReproducer failing, String title) {}
+
+  /** A schedule that has another finding instead of the wanted one. */
+  public record OtherFailure(RunSchedule schedule, BugDetector detector) {}
 
   /**
    * Repeats a recorded run by its schedule.
@@ -67,11 +79,18 @@ public record FailureReproducer(
         .filter(seen::containsKey)
         .findFirst()
         .map(detector -> {
+          Trial.Detection detection = Objects.requireNonNull(seen.get(detector));
           FailureReproducer failing =
-              new FailureReproducer(test, workload, system, detector, isOver);
+              new FailureReproducer(
+                  test,
+                  workload,
+                  system,
+                  detector,
+                  findings(detection, asking).findFirst(),
+                  new ConcurrentSkipListMap<>(),
+                  isOver);
           RunSchedule plain = RunSchedule.of(test, history, faults, false);
-          String title = Objects.requireNonNull(seen.get(detector)).title();
-          return new Reproduction(failing.test(plain) ? plain : asking, failing, title);
+          return new Reproduction(failing.test(plain) ? plain : asking, failing, detection.title());
         });
   }
 
@@ -95,6 +114,33 @@ public record FailureReproducer(
 
   @Override
   public boolean test(RunSchedule schedule) {
-    return !detections(schedule, pattern, workload, system, EnumSet.of(detector), isOver).isEmpty();
+    // These two only look, so they do not change the run.
+    Set<BugDetector> asked = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
+    Map<BugDetector, Trial.Detection> seen =
+        detections(schedule, pattern, workload, system, asked, isOver);
+    Trial.Detection same = seen.get(detector);
+    if (same != null && hasWanted(findings(same, schedule).toList())) {
+      return true;
+    }
+    seen.forEach((by, detection) ->
+        findings(detection, schedule)
+            .findFirst()
+            .ifPresent(other -> keep(other, new OtherFailure(schedule, by))));
+    return false;
+  }
+
+  private static Stream<Finding> findings(Trial.Detection detection, RunSchedule schedule) {
+    return detection.findings().stream().filter(schedule::canShow);
+  }
+
+  private boolean hasWanted(List<Finding> found) {
+    return wanted.map(it -> found.stream().anyMatch(it::matches)).orElse(found.isEmpty());
+  }
+
+  private void keep(Finding other, OtherFailure failure) {
+    others.merge(
+        other.title(),
+        failure,
+        BinaryOperator.minBy(Comparator.comparing(OtherFailure::schedule, RunSchedule.BY_SIZE)));
   }
 }

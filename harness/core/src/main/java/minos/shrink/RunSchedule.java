@@ -22,6 +22,8 @@ import minos.fault.FaultType;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Finding;
+import minos.outcome.Symptoms;
 import minos.run.ClientPlan;
 import minos.run.OpScript;
 import minos.run.PartSeeds;
@@ -241,6 +243,17 @@ public record RunSchedule(
   RunSchedule withOps(List<Op> left) {
     return new RunSchedule(
         left, finalReads, faults, nodes, firstNode, clients, seed, mishaps, load);
+  }
+
+  /**
+   * Whether a run of this can tell a finding from others: without a final read of its key, a stale
+   * read looks like a lost write.
+   */
+  public boolean canShow(Finding finding) {
+    return load.isPresent()
+        || Symptoms.readOfLostWrite(finding)
+            .map(read -> finalReads.stream().anyMatch(op -> Objects.equals(op.key(), read.key())))
+            .orElse(true);
   }
 
   RunSchedule withFinalReads(List<Op> left) {

@@ -1,5 +1,6 @@
 package minos.cli.shrink;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import minos.cli.Console;
@@ -8,11 +9,17 @@ import minos.cli.ExitCode;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.hunt.BugDetector;
+import minos.report.Paint;
+import minos.report.file.RunReportWriter;
+import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RecordedRun;
+import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailureReproducer;
@@ -28,7 +35,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
   /** Returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException, ClusterFailed {
-    Test test = recorded.info().test();
+
     Optional<FailureReproducer.Reproduction> found =
         FailureReproducer.reproduce(
             recorded.info().testAsRun(),
@@ -48,16 +55,34 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
       return ExitCode.UNKNOWN;
     }
     RunSchedule least = smallest(found.get());
+    FailureReproducer failing = found.get().failing();
+    Path original = recorded.folder().path();
+    RunnableTest pattern = new RunnableTest(recorded.info().test(), workload, system);
     results.prepare(console);
-    boolean seenByClients = found.get().failing().detector() == BugDetector.HISTORY;
-    Test last = least.toTest(test).checkingNodes(!seenByClients);
+    // These come first, so that the smallest run is the latest one.
+    for (var other : failing.others().entrySet()) {
+      FinishedRun kept =
+          new RunExecution(
+                  request(pattern, other.getValue().schedule(), other.getValue().detector()),
+                  RunListener.NONE)
+              .execute()
+              .shrunk("Found while shrinking " + original + ".");
+      console.say("Another finding, the " + Paint.harmless(other.getKey()));
+      console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
+      console.say("");
+    }
     ConsoleTestRun smallest = new ConsoleTestRun(console);
     FinishedRun finished =
         smallest
-            .executeWithoutReport(RunRequest.of(last, workload, system, results.folder()))
-            .shrunk(ScheduleSizeText.shrunkFrom(recorded.folder().path(), found.get().schedule()));
+            .executeWithoutReport(request(pattern, least, failing.detector()))
+            .shrunk(ScheduleSizeText.shrunkFrom(original, found.get().schedule()));
     smallest.report(finished);
     return ExitCode.of(finished.outcome().validity());
+  }
+
+  private RunRequest request(RunnableTest pattern, RunSchedule schedule, BugDetector detector) {
+    Test test = schedule.toTest(pattern.test()).checkingNodes(detector != BugDetector.HISTORY);
+    return RunRequest.of(test, pattern.workload(), pattern.system(), results.folder());
   }
 
   private RunSchedule smallest(FailureReproducer.Reproduction found) {
@@ -65,6 +90,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     FailureReproducer failing = found.failing();
     failureMessage(found).ifPresent(console::say);
     console.say(ScheduleSizeText.of(whole));
+    failing.wanted().ifPresent(it -> console.say("keeping the " + Paint.harmless(it.title())));
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     Shrinker shrinker =
         new Shrinker(

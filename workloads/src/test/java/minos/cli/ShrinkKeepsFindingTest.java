@@ -1,0 +1,56 @@
+package minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("Shrinking a simulated run")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ShrinkKeepsFindingTest {
+  @TempDir private Path folder = Path.of(".");
+
+  @Test
+  void keeps_the_later_read_that_tells_a_stale_read_from_a_lost_write() throws IOException {
+    String output = shrink("--flaw RP01 --seed 4 --time 5s --faults partition,kill,pause");
+
+    assertEquals(List.of("stale read"), findingsOfLatestRun(), output);
+    assertFalse(output.contains("Another finding"), output);
+  }
+
+  @Test
+  void reports_a_crash_that_it_meets_beside_the_lost_write_that_it_keeps() throws IOException {
+    String output = shrink("--flaw ST02 --seed 2 --time 3s --rate 20 --faults power-loss-all");
+
+    assertEquals(List.of("lost write"), findingsOfLatestRun(), output);
+    assertTrue(output.contains("Another finding, the crash"), output);
+  }
+
+  private String shrink(String options) {
+    assertEquals(ExitCode.INVALID, minos("run --in sim " + options).exitCode());
+    return minos("shrink latest").text();
+  }
+
+  private List<String> findingsOfLatestRun() throws IOException {
+    return new ObjectMapper()
+        .readTree(folder.resolve("latest/verdict.json").toFile())
+        .findPath("findings")
+        .findValuesAsText("reason");
+  }
+
+  private EmbeddedCommandLine.Result minos(String words) {
+    List<String> all = new ArrayList<>(List.of(words.split(" ")));
+    all.addAll(List.of("--results", folder.toString()));
+    return EmbeddedCommandLine.execute(all);
+  }
+}
