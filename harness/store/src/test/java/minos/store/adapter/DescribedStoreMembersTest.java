@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,18 +20,18 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.Members.Wish;
 import minos.host.cluster.ServerLocation;
+import minos.store.LoopbackHttpServer;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
 import minos.yaml.MalformedYamlException;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The members of a described store")
@@ -66,39 +64,27 @@ class DescribedStoreMembersTest {
   private volatile boolean losesAnswers;
   private volatile boolean pretends;
   private volatile String leader = "n2";
-  private HttpServer server;
 
-  @BeforeEach
-  void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          String member =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          boolean known =
-              switch (pretends ? "" : exchange.getRequestURI().getPath()) {
-                case "/add" -> !learners.contains(member) && members.add(member);
-                case "/remove" -> members.remove(member) && !losesAnswers;
-                case "/learn" -> refusals.getAndDecrement() <= 0 && learners.add(member);
-                case "/promote" -> learners.remove(member) && members.add(member);
-                case "/transfer" -> {
-                  leader = member.replace(":9", "");
-                  yield true;
-                }
-                default -> true;
-              };
-          byte[] answer = members.toString().getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(known ? 200 : 409, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    server.start();
-  }
+  @RegisterExtension final LoopbackHttpServer server = new LoopbackHttpServer(this::answer);
 
-  @AfterEach
-  void stop() {
-    server.stop(0);
+  private void answer(HttpExchange exchange) throws IOException {
+    String member = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    boolean known =
+        switch (pretends ? "" : exchange.getRequestURI().getPath()) {
+          case "/add" -> !learners.contains(member) && members.add(member);
+          case "/remove" -> members.remove(member) && !losesAnswers;
+          case "/learn" -> refusals.getAndDecrement() <= 0 && learners.add(member);
+          case "/promote" -> learners.remove(member) && members.add(member);
+          case "/transfer" -> {
+            leader = member.replace(":9", "");
+            yield true;
+          }
+          default -> true;
+        };
+    byte[] answer = members.toString().getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(known ? 200 : 409, answer.length);
+    exchange.getResponseBody().write(answer);
+    exchange.close();
   }
 
   @Test
@@ -233,7 +219,7 @@ class DescribedStoreMembersTest {
   }
 
   private ServerLocation location(int number) {
-    Map<String, Integer> ports = Map.of("client", server.getAddress().getPort());
+    Map<String, Integer> ports = Map.of("client", server.address().getPort());
     return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, ports, Set.of());
   }
 }

@@ -3,10 +3,8 @@ package minos.store.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,17 +19,17 @@ import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.store.LoopbackHttpServer;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
 import minos.time.RealTime;
 import minos.time.Time;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The client of a described store")
@@ -46,28 +44,17 @@ class DescribedStoreClientTest {
   @TempDir private Path folder;
   private final Deque<Integer> responses = new ArrayDeque<>();
   private final List<String> requests = new ArrayList<>();
-  private HttpServer server;
 
-  @BeforeEach
-  void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-          requests.add(exchange.getRequestURI() + " " + key);
-          int status = responses.remove();
-          if (status != LOST) {
-            exchange.sendResponseHeaders(status, -1);
-          }
-          exchange.close();
-        });
-    server.start();
-  }
+  @RegisterExtension final LoopbackHttpServer server = new LoopbackHttpServer(this::answer);
 
-  @AfterEach
-  void stop() {
-    server.stop(0);
+  private void answer(HttpExchange exchange) throws IOException {
+    String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+    requests.add(exchange.getRequestURI() + " " + key);
+    int status = responses.remove();
+    if (status != LOST) {
+      exchange.sendResponseHeaders(status, -1);
+    }
+    exchange.close();
   }
 
   @Test
@@ -131,7 +118,7 @@ class DescribedStoreClientTest {
   }
 
   private ServerLocation location(int number) {
-    Map<String, Integer> ports = Map.of("client", server.getAddress().getPort());
+    Map<String, Integer> ports = Map.of("client", server.address().getPort());
     return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, Map.of(), Set.of());
   }
 }

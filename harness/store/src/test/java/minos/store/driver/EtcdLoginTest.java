@@ -2,56 +2,44 @@ package minos.store.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import minos.check.anomaly.Isolation;
+import minos.store.LoopbackHttpServer;
 import minos.store.http.ConnectionSettings;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 @DisplayName("The client for an etcd with users")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class EtcdLoginTest {
   private final AtomicReference<String> token = new AtomicReference<>("first");
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-  EtcdLoginTest() throws IOException {
-    server.createContext(
-        "/",
-        exchange -> {
-          String request =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          boolean isLogin = exchange.getRequestURI().getPath().endsWith("authenticate");
-          boolean isAccepted =
-              isLogin
-                  ? request.contains("\"right\"")
-                  : token.get().equals(exchange.getRequestHeaders().getFirst("Authorization"));
-          byte[] answer =
-              (isAccepted ? "{\"token\":\"" + token + "\"}" : "{\"message\":\"who?\"}")
-                  .getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(isAccepted ? 200 : 401, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    server.start();
-  }
+  @RegisterExtension final LoopbackHttpServer server = new LoopbackHttpServer(this::answer);
 
-  @AfterEach
-  void stop() {
-    server.stop(0);
+  private void answer(HttpExchange exchange) throws IOException {
+    String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    boolean isLogin = exchange.getRequestURI().getPath().endsWith("authenticate");
+    boolean isAccepted =
+        isLogin
+            ? request.contains("\"right\"")
+            : token.get().equals(exchange.getRequestHeaders().getFirst("Authorization"));
+    byte[] answer =
+        (isAccepted ? "{\"token\":\"" + token + "\"}" : "{\"message\":\"who?\"}")
+            .getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(isAccepted ? 200 : 401, answer.length);
+    exchange.getResponseBody().write(answer);
+    exchange.close();
   }
 
   private DriverRun loggedIn(String password) {
-    var etcd = new DriverSettings.Server("n1", "http://127.0.0.1:" + server.getAddress().getPort());
+    var etcd = new DriverSettings.Server("n1", "http://127.0.0.1:" + server.address().getPort());
     return new DriverRun(
         StoreProtocol.ETCD,
         new DriverSettings(

@@ -1,4 +1,4 @@
-package minos.store;
+package minos.whole.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -27,6 +27,7 @@ import minos.cluster.Evidence;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.history.Op;
+import minos.store.ExecSystem;
 import minos.store.client.RunKeys;
 import minos.store.parse.StoreDescriptionParser;
 import minos.time.RealTime;

@@ -15,13 +15,11 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
 import minos.store.ExecSystem;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
-import minos.systems.maelstrom.ProgramRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -103,23 +101,6 @@ class FaultCommandInjectorTest {
 
     assertEquals(
         "n1: 'echo no space >&2; exit 3' failed with exit code 3: no space", e.getMessage());
-  }
-
-  /** In a whole run, as users see it. */
-  @Test
-  void may_end_the_server_which_is_started_again() throws Exception {
-    SystemUnderTest store =
-        store(
-            STORE.replace("sleep 1000", "sh -c 'echo $$ >{data}/pid; exec sleep 1000'")
-                + "  panic: {command: 'kill -9 $(cat {data}/pid)', crashes: true}\n");
-
-    ProgramRun run =
-        ProgramRun.of(store, "read-write", List.of("store.yaml"), 1, "panic-leader", 1);
-
-    FaultRecord fault = run.result().faults().getFirst();
-    assertTrue(fault.proven() && fault.healed(), fault::toString);
-    assertEquals("n1: RUNNING", fault.healing().evidence().getFirst());
-    assertEquals(List.of(), run.result().servers().deaths());
   }
 
   @Test

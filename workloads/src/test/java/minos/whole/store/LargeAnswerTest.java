@@ -1,4 +1,4 @@
-package minos.store;
+package minos.whole.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +26,7 @@ import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
+import minos.store.ExecSystem;
 import minos.time.RealTime;
 import minos.time.Time;
 import org.junit.jupiter.api.AfterEach;

@@ -1,4 +1,4 @@
-package minos.store.client;
+package minos.whole.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

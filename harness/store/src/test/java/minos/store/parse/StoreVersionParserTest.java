@@ -11,18 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import minos.check.Validity;
-import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
 import minos.local.LocalProgram;
-import minos.store.ExecSystem;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
 import minos.store.request.PlaceholderValues;
 import minos.store.request.Placeholders;
-import minos.systems.InstalledInterpreter;
-import minos.systems.maelstrom.ProgramRun;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -95,42 +90,6 @@ class StoreVersionParserTest {
             () -> store(STORE + yaml.replace("/start", "\nstart").replace("/down", "\ndown")));
 
     assertEquals(folder.resolve("store.yaml") + ":" + message, e.getMessage());
-  }
-
-  /** In a whole run, as users see it. */
-  @Test
-  void are_upgraded_under_load_without_losing_data() throws Exception {
-    String python = InstalledInterpreter.needed("python3");
-    Path programs = Path.of("..", "docs", "programs");
-    for (String release : List.of("store-1.0.py", "store-1.1.py")) {
-      Path unused = Files.copy(programs.resolve("store.py"), folder.resolve(release));
-    }
-    String versions =
-        """
-        versions:
-          old: {command: "%1$s store-1.0.py {client} {data}"}
-          new: {command: "%1$s store-1.1.py {client} {data}"}
-        """
-            .formatted(python);
-    String yaml = Files.readString(programs.resolve("store.yaml")).replaceAll("command: .*", "");
-    Path file = Files.writeString(folder.resolve("store.yaml"), yaml + versions);
-
-    ProgramRun run =
-        ProgramRun.of(
-            new ExecSystem().bringing(List.of(file.toString())),
-            "read-write",
-            List.of(file.toString()),
-            1,
-            "upgrade",
-            1);
-
-    FaultRecord upgrade = run.result().faults().getFirst();
-    assertTrue(upgrade.proven() && upgrade.healed(), upgrade::toString);
-    assertEquals(Map.of("n1", "old to new"), upgrade.storedValue());
-    assertTrue(
-        upgrade.injection().evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
-    assertEquals(List.of(), run.result().servers().deaths());
-    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
   }
 
   private List<String> atStart(String yaml) throws Exception {

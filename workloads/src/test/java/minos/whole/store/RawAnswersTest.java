@@ -1,4 +1,4 @@
-package minos.store;
+package minos.whole.store;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

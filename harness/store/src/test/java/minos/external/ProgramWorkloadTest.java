@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,6 @@ import minos.model.Call;
 import minos.run.Workload;
 import minos.store.DescribedStoreSystem;
 import minos.store.parse.StoreDescriptionParser;
-import minos.systems.InstalledInterpreter;
 import minos.time.RealTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A workload of programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ProgramWorkloadTest {
-  private static final Path LEDGER = Path.of("..", "docs", "programs", "ledger.yaml");
+  private static final Path LEDGER = Path.of("..", "..", "docs", "programs", "ledger.yaml");
   private static final Workload.Options OPTIONS = new Workload.Options(2, 2, 1);
 
   /** A correct model of a register, if it were not for the line that it adds after a write. */
@@ -73,7 +73,7 @@ class ProgramWorkloadTest {
 
   @BeforeEach
   void needsPython() {
-    String unused = InstalledInterpreter.needed("python3");
+    assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
   }
 
   @ParameterizedTest(name = "{0} servers: {1}")

@@ -17,7 +17,6 @@ import minos.host.cluster.ServerPort;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.ServerDescription;
 import minos.store.description.StoreDescription;
-import minos.store.description.StoreWorkloads;
 import minos.store.request.PlaceholderValues;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The file that describes a store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoreDescriptionParserTest {
-  private static final Path PROGRAMS = Path.of("..", "docs", "programs");
+  private static final Path PROGRAMS = Path.of("..", "..", "docs", "programs");
 
   @TempDir private Path folder = Path.of(".");
 
@@ -107,7 +106,7 @@ class StoreDescriptionParserTest {
         start: {within: 90s, ready: {http: "GET http://{address}:{client}/health"}}
         restart: always
         client: python3 client.py {address} {client}
-        operations: [enqueue, dequeue, txn]
+        operations: [read, write, txn]
         """);
 
     StoreDescription store = StoreDescriptionParser.read(file);
@@ -128,9 +127,6 @@ class StoreDescriptionParserTest {
             new ServerPort("peer", true, OptionalInt.empty()),
             new ServerPort("admin", false, OptionalInt.of(8080))),
         store.mainRole().server().ports());
-    assertEquals(
-        List.of("long-fork", "queue", "txn-list-append", "txn-rw-register"),
-        new StoreWorkloads(store).names().toList());
   }
 
   /** A slash stands for a new line. */

@@ -7,12 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import minos.cluster.ClusterFailed;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.StoreDescription;
-import minos.store.description.StoreWorkloads;
-import minos.store.driver.StoreProtocol;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -26,37 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ClientDescriptionParserTest {
   @TempDir private Path folder = Path.of(".");
-
-  @Test
-  void serves_the_workloads_of_its_client() throws Exception {
-    StoreDescription store = read("client: {redis: '{address}:{client}'}");
-
-    assertEquals(StoreProtocol.REDIS, store.clients().driver().orElseThrow().protocol());
-    assertTrue(store.clients().program().isEmpty());
-    assertTrue(
-        new StoreWorkloads(store)
-            .names()
-            .toList()
-            .containsAll(List.of("register", "queue", "txn-list-append")),
-        new StoreWorkloads(store).names().toList()::toString);
-  }
-
-  @Test
-  void serves_fewer_if_the_store_has_fewer_operations() throws Exception {
-    StoreDescription store =
-        read("client: {redis: '{address}:{client}'}\noperations: [read, write, add]");
-
-    assertEquals(
-        List.of("counter", "read-write", "set"), new StoreWorkloads(store).names().toList());
-  }
-
-  @Test
-  void never_offers_a_workload_that_its_client_lacks() throws Exception {
-    StoreDescription store =
-        read("client: {etcd: 'http://{address}:{client}'}\noperations: [read, add]");
-
-    assertEquals(List.of("set"), new StoreWorkloads(store).names().toList());
-  }
 
   @Test
   void pipelines_requests_only_for_Redis() throws Exception {

@@ -1,11 +1,8 @@
 package minos.store.adapter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,12 +10,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import minos.cluster.StoreChoices;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
-import minos.systems.Etcd;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
@@ -72,11 +67,8 @@ class LeaderWatchTest {
   }
 
   private static StoreDescription etcd() throws Exception {
-    try (InputStream file = Etcd.class.getResourceAsStream("etcd.yaml")) {
-      assertNotNull(file);
-      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return StoreDescriptionParser.read("etcd.yaml", text, Path.of(""), StoreChoices.NONE);
-    }
+    return StoreDescriptionParser.read(
+        Path.of("../../workloads/src/main/resources/minos/systems/etcd.yaml"));
   }
 
   private static RequestResult status(int member, int leader, int term) {

@@ -1,0 +1,167 @@
+package minos.whole.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import minos.check.Validity;
+import minos.cluster.ClusterFailed;
+import minos.fault.FaultRecord;
+import minos.run.RunResult;
+import minos.store.ExecSystem;
+import minos.systems.InstalledInterpreter;
+import minos.systems.maelstrom.ProgramRun;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+@DisplayName("A described store of plain processes")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
+class DescribedServersRunTest {
+  private static final Path PROGRAMS = Path.of("..", "docs", "programs");
+  private static final String STORE = PROGRAMS.resolve("store.yaml").toString();
+  private static final String READS_AND_WRITES =
+      "read: {command: cat value}\nwrite: {command: touch value}\n";
+
+  @TempDir private Path folder = Path.of(".");
+
+  @BeforeEach
+  void needsPython() {
+    String unused = InstalledInterpreter.needed("python3");
+  }
+
+  @Test
+  void that_is_right_alone_is_found_right_though_it_is_killed() throws Exception {
+    ProgramRun run = run(STORE, 1, "kill-one");
+
+    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
+    assertEquals(List.of(), run.result().servers().deaths());
+  }
+
+  /** Alone, since a busy machine may perform no write in the two seconds of a run. */
+  @Test
+  @Tag("alone")
+  void that_is_wrong_as_several_is_found_wrong_and_its_servers_are_cut_apart() throws Exception {
+    ProgramRun run = run(STORE, 3, "partition-all");
+
+    assertEquals(Validity.INVALID, run.verdict().validity(), run.verdict().toString());
+    assertTrue(run.result().faults().getFirst().proven(), run.result().toString());
+  }
+
+  /** Its server does nothing at all: each key is a file. */
+  @Test
+  void is_asked_by_commands_as_well() throws Exception {
+    String file =
+        file(
+            """
+            command: sleep 1000
+            read: {command: "sh -c 'cat {data}/{key} 2>/dev/null || test ! -e {data}/{key}'"}
+            write: {command: "sh -c 'echo {value} >{data}/$$ && mv {data}/$$ {data}/{key}'"}
+            """);
+
+    ProgramRun run = run(file, 1, "none");
+
+    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
+    RunResult.Counts writes =
+        Objects.requireNonNull(run.result().operations().counts().get("write"));
+    assertTrue(writes.ok() > 0, run.result()::toString);
+  }
+
+  @Test
+  void can_create_its_cluster_with_the_request_that_shows_whether_it_is_ready() throws Exception {
+    String file =
+        file(
+            """
+            command: sleep 1000
+            member: "{id}"
+            ready: {command: "sh -c 'echo {members} >{data}/cluster'"}
+            read: {command: "sh -c 'test $(cat {data}/cluster) = n1,n2 && echo 1'"}
+            write: {command: "false"}
+            """);
+
+    ProgramRun run = run(file, 2, "none");
+
+    RunResult.Counts reads = Objects.requireNonNull(run.result().operations().counts().get("read"));
+    assertTrue(reads.ok() > 0, run.result()::toString);
+  }
+
+  @Test
+  void that_does_not_start_says_why() throws Exception {
+    String file =
+        file("ports: [a]\ncommand: sh -c 'echo no disk >&2; exit 7'\n" + READS_AND_WRITES);
+
+    ClusterFailed failed = assertThrows(ClusterFailed.class, () -> run(file, 1, "none"));
+
+    assertTrue(
+        String.valueOf(failed.getMessage()).contains("exited with code 7; last output: no"),
+        failed::toString);
+  }
+
+  @Test
+  void is_started_again_after_a_fault_of_its_own_that_ends_it() throws Exception {
+    String file =
+        file(
+            """
+            command: sh -c 'echo $$ >{data}/pid; exec sleep 1000'
+            read: {command: "true"}
+            write: {command: "true"}
+            faults:
+              panic: {command: 'kill -9 $(cat {data}/pid)', crashes: true}
+            """);
+
+    ProgramRun run = run(file, 1, "panic-leader");
+
+    FaultRecord fault = run.result().faults().getFirst();
+    assertTrue(fault.proven() && fault.healed(), fault::toString);
+    assertEquals("n1: RUNNING", fault.healing().evidence().getFirst());
+    assertEquals(List.of(), run.result().servers().deaths());
+  }
+
+  @Test
+  void is_upgraded_under_load_without_losing_data() throws Exception {
+    String python = InstalledInterpreter.needed("python3");
+
+    for (String release : List.of("store-1.0.py", "store-1.1.py")) {
+      Path unused = Files.copy(PROGRAMS.resolve("store.py"), folder.resolve(release));
+    }
+    String versions =
+        """
+        versions:
+          old: {command: "%1$s store-1.0.py {client} {data}"}
+          new: {command: "%1$s store-1.1.py {client} {data}"}
+        """
+            .formatted(python);
+    String yaml = Files.readString(PROGRAMS.resolve("store.yaml")).replaceAll("command: .*", "");
+
+    ProgramRun run = run(file(yaml + versions), 1, "upgrade");
+
+    FaultRecord upgrade = run.result().faults().getFirst();
+    assertTrue(upgrade.proven() && upgrade.healed(), upgrade::toString);
+    assertEquals(Map.of("n1", "old to new"), upgrade.storedValue());
+    assertTrue(
+        upgrade.injection().evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
+    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
+  }
+
+  private static ProgramRun run(String file, int nodes, String faults) throws Exception {
+    return ProgramRun.of(
+        new ExecSystem().bringing(List.of(file)), "read-write", List.of(file), nodes, faults, 1);
+  }
+
+  private String file(String content) throws Exception {
+    return Files.writeString(folder.resolve("store.yaml"), content).toString();
+  }
+}
