@@ -235,7 +235,8 @@ class RepeatCommandBuilderTest {
                 markdown.toString());
 
     String command =
-        "./minos run --in sim --time 5s --seed 4 --flaw RD01 --fail-fast --check-budget 50s";
+        "./minos run --in sim --faults partition,kill,pause --time 5s --seed 4 --flaw RD01"
+            + " --fail-fast --check-budget 50s";
     assertTrue(result.out().contains("  repeat  " + command + "\n"), result.out() + result.err());
     assertTrue(Files.readString(xml).contains("[[PROPERTY|command=" + command + "]]"));
     assertTrue(Files.readString(json).contains("\"command\" : \"" + command + "\""));

@@ -18,6 +18,7 @@ import minos.cluster.World;
 import minos.docker.ContainerCluster;
 import minos.docker.EngineFaultLimits;
 import minos.docker.Kernel;
+import minos.fault.schedule.SchedulePattern;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
@@ -57,6 +58,16 @@ public final class RaftKv implements SystemUnderTest {
   @Override
   public boolean needsMajority() {
     return true;
+  }
+
+  /** Replicas hide what one node loses, so only a power loss of all tests durability. */
+  @Override
+  public Map<String, String> defaultOptions() {
+    return Map.of(
+        "faults",
+        "power-loss-all,partition,kill,pause",
+        "fault-schedule",
+        SchedulePattern.POWER_LOSS_FIRST.label());
   }
 
   @Override

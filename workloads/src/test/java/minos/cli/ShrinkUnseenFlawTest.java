@@ -24,7 +24,8 @@ class ShrinkUnseenFlawTest {
   @Test
   void is_shrunk_to_a_run_that_breaks_a_rule_of_the_protocol_whenever_it_is_done_again()
       throws IOException {
-    EmbeddedCommandLine.Result run = minos("run --in sim --time 5s --seed 3 --flaw RD01");
+    EmbeddedCommandLine.Result run =
+        minos("run --in sim --time 5s --seed 3 --flaw RD01 --faults partition,kill,pause");
     EmbeddedCommandLine.Result least = minos("shrink latest");
     String report = Files.readString(folder.resolve("latest/report.html"));
     EmbeddedCommandLine.Result again = minos("replay latest");

@@ -93,10 +93,10 @@ public final class RepeatCommandBuilder {
 
   /** The options whose default may not be the usual one in this test. */
   private static List<RunOption<?>> withOtherDefaults(Test test) {
-    List<RunOption<?>> options = new ArrayList<>();
+    List<RunOption<?>> options = new ArrayList<>(List.of(FAULTS));
     String system = test.deployment().system();
     if (!system.equals(RunDescription.EMPTY.get(SYSTEM))) {
-      options.addAll(List.of(WORKLOAD, NODES, FAULTS));
+      options.addAll(List.of(WORKLOAD, NODES));
     }
     // Stores such as nats@2.9.10 have a load of their own, and so do dense faults.
     if (system.contains("@") || test.faults().timing().isDense()) {

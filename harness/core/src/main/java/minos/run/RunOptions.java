@@ -95,8 +95,9 @@ public final class RunOptions {
               .byDefault(SchedulePattern.TURNS)
               .storedIn(test -> test.faults().timing().pattern())
               .help(
-                  "Schedule of the faults (default: {default}; dense for a described store unless"
-                      + " you choose faults; see: minos list)."));
+                  "Schedule of the faults (default: {default}; unless you choose faults,"
+                      + " power-loss-first for raft-kv and dense for a described store;"
+                      + " see: minos list)."));
 
   public static final RunOption<Duration> FAULT_INTERVAL =
       add(
@@ -109,7 +110,9 @@ public final class RunOptions {
           RunOption.of("faults", OptionType.TEXT, "LIST|available|all|none")
               .byDefault("partition,kill,pause")
               .storedIn(test -> test.faults().label())
-              .help("Faults to inject (default: {default}; available for a described store)."));
+              .help(
+                  "Faults to inject (default: {default}; also power-loss-all for raft-kv;"
+                      + " available for a described store)."));
 
   public static final RunOption<Duration> TIME =
       add(

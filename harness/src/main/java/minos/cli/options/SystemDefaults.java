@@ -21,6 +21,7 @@ import java.util.Map;
 import minos.cli.BadArguments;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.fault.schedule.SchedulePattern;
 import minos.run.BallastLimits;
 import minos.run.DescribedStore;
 import minos.run.RunChecker;
@@ -46,7 +47,10 @@ final class SystemDefaults {
     texts.values().removeIf(String::isEmpty);
     RunDescription defaults = ResolvedRun.parse(texts);
     // An interval alone asks for the usual schedule, not for one that follows the store.
-    boolean isTimed = given.has(FAULT_INTERVAL) && defaults.faultTiming().isDense();
+    boolean isTimed =
+        given.has(FAULT_INTERVAL)
+            && (defaults.faultTiming().isDense()
+                || defaults.get(FAULT_SCHEDULE) == SchedulePattern.POWER_LOSS_FIRST);
     if (isTimed || given.has(FAULTS) || given.has(FAULT_SCRIPT) || given.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }

@@ -163,7 +163,7 @@ class HuntCommandTest {
             + " 'rotatoin'; did you mean 'rotation'?"
             + " (known: turns, rotation, in-order, bursts, staggered, known-sequences,"
             + " pause-then-kill, partition-then-kill, partition-then-members, rolling-restart,"
-            + " staggered-kills, crash-loop, dense)",
+            + " staggered-kills, crash-loop, dense, power-loss-first)",
         "--fault-schedule pause-then-kill | --fault-schedule pause-then-kill picks its own faults"
             + " (pause-leader, kill-minority); drop --faults",
         "--faults swarm --fault-interval 2s | --faults swarm draws its own schedule; drop"

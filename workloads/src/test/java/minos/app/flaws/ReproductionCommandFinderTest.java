@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
+import minos.fault.schedule.SchedulePattern;
 import minos.hunt.BugDetector;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
@@ -69,11 +70,14 @@ class ReproductionCommandFinderTest {
         new minos.run.Test(
             new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
             new ClientPlan("", 10, 100, 5),
-            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(
+                List.of(),
+                Optional.empty(),
+                new FaultTiming(SchedulePattern.POWER_LOSS_FIRST, Optional.empty())),
             Duration.ofSeconds(60),
             1);
     List<TrialConditions> grounds =
-        List.of(new TrialConditions("register", "partition,kill,pause"));
+        List.of(new TrialConditions("register", "power-loss-all,partition,kill,pause"));
     return new Hunt(
         new RaftKv(),
         Map.of("register", ObjectWorkloads.REGISTER),

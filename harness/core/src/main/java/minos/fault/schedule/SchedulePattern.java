@@ -48,7 +48,9 @@ public enum SchedulePattern {
   CRASH_LOOP("kills one node four times, each time as soon as it runs again"),
   DENSE(
       "short, overlapping faults that follow elections, writes and restarts, at the pace of the"
-          + " store; the default for a described store");
+          + " store; the default for a described store"),
+  POWER_LOSS_FIRST(
+      "like turns, but begins with the power losses, right after the first changes; the default for raft-kv");
 
   private static final int CRASHES = 4;
   private static final int STAGGERED_MAX = 3;
@@ -75,7 +77,8 @@ public enum SchedulePattern {
   /** The faults that the pattern chooses itself; empty if the user selects them. */
   public List<String> faults() {
     return switch (this) {
-      case TURNS, ROTATION, IN_ORDER, BURSTS, STAGGERED, KNOWN_SEQUENCES, DENSE -> List.of();
+      case TURNS, ROTATION, IN_ORDER, BURSTS, STAGGERED, KNOWN_SEQUENCES, DENSE, POWER_LOSS_FIRST ->
+          List.of();
       case PAUSE_THEN_KILL -> List.of("pause-leader", "kill-minority");
       case PARTITION_THEN_KILL -> List.of("partition-leader", "kill-one");
       case PARTITION_THEN_MEMBERS -> List.of("partition-leader", "members-replace-one");
@@ -130,6 +133,7 @@ public enum SchedulePattern {
     List<String> all = roles.nodes(NodeRole::isHit);
     return switch (this) {
       case TURNS -> SequentialSchedule.of(kinds, pace, seed);
+      case POWER_LOSS_FIRST -> SequentialSchedule.withPowerLossFirst(kinds, pace, seed);
       case ROTATION -> {
         List<List<NamedFaults>> families = families(kinds);
         List<List<NamedFaults>> deal = deal(families);

@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,6 +15,12 @@ import minos.generate.Seed;
  * Each round has every selected fault once, in a random order, so that none is missing for long.
  */
 public final class SequentialSchedule {
+  /**
+   * A power loss counts only within a second after a change. The first fault waits for the first
+   * change, so one that is due this early counts however slow the load is.
+   */
+  private static final long EARLY_NANOS = 900_000_000;
+
   private SequentialSchedule() {}
 
   /**
@@ -67,6 +74,16 @@ public final class SequentialSchedule {
     return kinds.isEmpty()
         ? FaultSchedule.NONE
         : new Quiet(kinds, pace, seed, round, true, OptionalLong.of(pace.first()));
+  }
+
+  /** Like {@link #of}, for at least one fault; no other fault delays the test of durability. */
+  static FaultSchedule withPowerLossFirst(List<NamedFaults> kinds, Pace pace, Seed seed) {
+    List<NamedFaults> round =
+        seed.child("first round").shuffle(kinds).stream()
+            .sorted(Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPower()))
+            .toList();
+    return new Quiet(
+        kinds, pace, seed, round, true, OptionalLong.of(Math.min(pace.first(), EARLY_NANOS)));
   }
 
   /**
