@@ -95,6 +95,12 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     this.deadlineNanos = begin + limitNanos;
   }
 
+  /** The workload's final reads, followed by those that its load has asked for. */
+  static Generator workloadReads(RunPlan plan, List<String> nodes, Generator ofLoad) {
+    Generator last = plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, ofLoad) : ofLoad;
+    return Generators.sequence(plan.operations().finalReads(), last);
+  }
+
   void start(Generator workloadReads) {
     recorder.changed().beginFinalReads();
     loop.onPause(this::allowForPause);

@@ -163,4 +163,26 @@ final class LeaderRecorder {
           .add(new StoreEvent(StoreEvent.Kind.LEADER, found.getFirst()), recorder.nanos());
     }
   }
+
+  /** Records the events that the store reports, and runs a task after each election. */
+  void watchStore(Runnable onElection) {
+    StoreEvents events = recorder.observer().events();
+    events.listen(event -> {
+      // A store that names no leader may have elected one whenever nodes come back.
+      boolean isBack = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
+      if (event == StoreEvent.Kind.LEADER || (isBack && !areExpected())) {
+        onElection.run();
+      }
+    });
+    cluster.watch(event ->
+        time.after(
+            0,
+            () -> {
+              if (event.kind() == StoreEvent.Kind.LEADER) {
+                readChange();
+              } else {
+                events.add(event, recorder.nanos());
+              }
+            }));
+  }
 }

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
-import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.fault.FaultRecord;
 import minos.fault.inject.ActiveFaultJournal;
@@ -20,7 +19,6 @@ import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.Coverage;
 import minos.run.Depth;
-import minos.run.NodeSwitches;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
@@ -64,7 +62,7 @@ public final class Runner {
   private final ReplicaComparison replicas;
   private final Ticks ticks = new Ticks();
   private final RunSteps steps;
-  private Generator loadFinalReads = Generators.nothing();
+  private Generator workloadFinalReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Optional<RunResult> result = Optional.empty();
@@ -138,36 +136,15 @@ public final class Runner {
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     if (plan.faults().schedule().isReactive()) {
-      watchStore(() -> {
+      leaders.watchStore(() -> {
         router.ifPresent(it -> leaders.last().ifPresent(it::elected));
         processes.reserve().release();
         router.ifPresent(ClientRouter::visitAll);
         rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
       });
     } else if (ballast.isPresent()) {
-      watchStore(() -> {});
+      leaders.watchStore(() -> {});
     }
-  }
-
-  private void watchStore(Runnable onElection) {
-    StoreEvents events = recorder.observer().events();
-    events.listen(event -> {
-      // A store that names no leader may have elected one whenever nodes come back.
-      boolean isBack = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
-      if (event == StoreEvent.Kind.LEADER || (isBack && !leaders.areExpected())) {
-        onElection.run();
-      }
-    });
-    cluster.watch(event ->
-        time.after(
-            0,
-            () -> {
-              if (event.kind() == StoreEvent.Kind.LEADER) {
-                leaders.readChange();
-              } else {
-                events.add(event, recorder.nanos());
-              }
-            }));
   }
 
   private GeneratedOperationStarter generatedLoad() {
@@ -258,7 +235,7 @@ public final class Runner {
   private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
     BooleanSupplier isCutShort = () -> stopAsked || finalReads.orElseThrow().hasMissing();
     BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBack).orElse(true);
-    Runnable settle = () -> replicas.startSettling(workloadFinalReads());
+    Runnable settle = () -> replicas.startSettling(workloadFinalReads);
     Runnable compare = () -> replicas.startComparing(ballast.stream().flatMap(BallastLoad::keys));
     return List.of(
         new Step(Phase.LOAD, this::startLoad, () -> stopAsked || isLoadOver()),
@@ -288,7 +265,7 @@ public final class Runner {
 
   private void stopLoad() {
     unusedLoad = load.unused();
-    loadFinalReads = load.stop();
+    workloadFinalReads = FinalReadRunner.workloadReads(plan, nodes, load.stop());
     faults.stop();
     ballast.ifPresent(BallastLoad::stop);
   }
@@ -314,20 +291,12 @@ public final class Runner {
         || (load.isEmpty() && processes.open() == 0 && !faultsPending);
   }
 
-  private Generator workloadFinalReads() {
-    Generator last =
-        plan.clients().areRouted()
-            ? NodeSwitches.atEachNode(nodes, loadFinalReads)
-            : loadFinalReads;
-    return Generators.sequence(plan.operations().finalReads(), last);
-  }
-
   private void beginFinalReads() {
     FinalReadRunner reads =
         new FinalReadRunner(
             replicas::markIfSettled, plan, processes, time, recorder, cluster.takeover());
     finalReads = Optional.of(reads);
-    reads.start(workloadFinalReads());
+    reads.start(workloadFinalReads);
   }
 
   private void readBallastBack() {
