@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.host.syscall.SupervisorProbe;
+import minos.local.Folders;
 import minos.local.LocalProgram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -88,10 +89,11 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     assertHas(second, "4 passed, 1 quarantined");
 
     // The cache is lost: the first runs meet the bug, and are repeated without its trigger.
-Folders.delete(folder.resolve("found"));
-assertHas(minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first))), "VALID: 4 passed;");
+    Folders.delete(folder.resolve("found"));
+    assertHas(
+        minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first))), "VALID: 4 passed;");
 
-String fixed = simulated("", quarantineFrom(first));
+    String fixed = simulated("", quarantineFrom(first));
     minos(0, "suite", fixed, "--shard=1/2", "--report=" + folder.resolve("1"));
     minos(0, "suite", fixed, "--shard=2/2", "--report=" + folder.resolve("2"));
     assertHas(minos(0, "merge", folder + "/1", folder + "/2"), "findings: nothing new, 1 gone");

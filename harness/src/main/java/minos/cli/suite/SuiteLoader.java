@@ -178,7 +178,7 @@ final class SuiteLoader {
     }
   }
 
-  /** Default options of cases: those of {@code minos run}, but simulated and with seed 1. */
+  /** Default options of cases: the same for every store, simulated and with seed 1. */
   private static Map<String, String> usual() {
     RunDescription usual =
         RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L);
