@@ -32,7 +32,7 @@ import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
 
 /**
- * A recorded run of real servers, and the finding that shrinking must keep.
+ * A recorded run, and the finding that shrinking must keep.
  *
  * @param run its test is the pattern of all smaller ones
  */
@@ -104,7 +104,9 @@ public record RecordedFailure(
   }
 
   /**
-   * @param isForSuite whether any symptom of its class will do, and no pause may replace a kill
+   * @param isForSuite whether to look for a regression test: any symptom of its class will do, and
+   *     the workload makes the operations, since a few fixed ones miss the bug once the timing
+   *     changes
    * @param files receives the failed runs
    */
   public Shrunk shrink(
@@ -124,7 +126,7 @@ public record RecordedFailure(
             new ConcurrentSkipListMap<>());
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
-            whole,
+            isForSuite ? whole.withoutItsOperations() : whole,
             !system.clientsSwitchNodes(),
             runsAtATime(),
             deadline,

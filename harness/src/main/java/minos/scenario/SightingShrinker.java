@@ -4,19 +4,14 @@ import java.util.Optional;
 import minos.cluster.SystemUnderTest;
 import minos.execution.TemporaryResultsFolder;
 import minos.fault.schedule.FaultScript;
-import minos.hunt.BugDetector;
 import minos.outcome.Finding;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.Scenario;
 import minos.run.Test;
 import minos.run.Workload;
-import minos.shrink.FailureReproducer;
 import minos.shrink.RealTrials;
 import minos.shrink.ShrinkDeadline;
-import minos.shrink.Shrinker;
-import minos.shrink.SimulatedTrials;
-import minos.shrink.Trials;
 import minos.suite.finding.Sighting;
 import minos.suite.finding.Symptom;
 
@@ -31,10 +26,7 @@ public record SightingShrinker(
     if (deadline.isOver()) {
       return whole(seen);
     }
-    return recorded.info().test().isSimulated() ? simulated(seen) : real(seen);
-  }
 
-  private Sighting real(Sighting seen) throws FileAccessException {
     Optional<Finding> wanted =
         RecordedFailure.findings(recorded, workload, deadline).stream()
             .filter(it -> shows(it, seen))
@@ -52,38 +44,6 @@ public record SightingShrinker(
           .map(it -> shrunkTo(it, shrunk.isMinimal() && it.failed() > 0, seen))
           .orElseGet(() -> whole(seen));
     }
-  }
-
-  private Sighting simulated(Sighting seen) {
-    FailureReproducer.Reproduction found =
-        FailureReproducer.reproduce(
-                recorded.info().testAsRun(),
-                recorded.history(),
-                recorded.faults(),
-                workload,
-                system,
-                deadline::isOver)
-            .orElse(null);
-    if (found == null) {
-      return whole(seen);
-    }
-    Trials trials =
-        new SimulatedTrials(
-            found.failing(), deadline::isOver, Runtime.getRuntime().availableProcessors());
-    Shrinker shrinker =
-        new Shrinker(
-            found.schedule(),
-            trials,
-            system.tellsWhoLeads(),
-            false,
-            (what, before, after, runs) -> {});
-    Test test =
-        shrinker
-            .withoutNewPauses()
-            .run()
-            .toTest(recorded.info().test())
-            .checkingNodes(found.failing().detector() != BugDetector.HISTORY);
-    return shrunkTo(Scenario.of(test, 1, 1, Optional.empty()), shrinker.hasMinimalGroups(), seen);
   }
 
   private boolean shows(Finding finding, Sighting seen) {

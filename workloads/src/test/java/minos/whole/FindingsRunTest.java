@@ -102,7 +102,8 @@ class FindingsRunTest {
             "--nodes=2",
             "--faults=partition-one,kill-one,pause-one",
             "--fault-interval=1s",
-            "--rate=40", "--time=6s",
+            "--rate=40",
+            "--time=6s",
             "--seed=1")) {
       // This store does not replicate correctly.
       assertEnds(run, 1, "NOT LINEARIZABLE");
@@ -111,7 +112,7 @@ class FindingsRunTest {
           Set.of("partition-one", "kill-one", "pause-one"),
           Set.copyOf(faults.findValuesAsText("fault")));
       assertTrue(faults.toString().matches(".*dropped packets: [1-9].*"), faults::toString);
-assertEquals(Set.of("true"), Set.copyOf(faults.findValuesAsText("proven")));
+      assertEquals(Set.of("true"), Set.copyOf(faults.findValuesAsText("proven")));
     }
   }
 

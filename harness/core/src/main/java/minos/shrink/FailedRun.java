@@ -1,5 +1,6 @@
 package minos.shrink;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import minos.cluster.Mishap;
@@ -28,6 +29,12 @@ public record FailedRun<R>(
   public FailedRun {
     contradiction = List.copyOf(contradiction);
     mishaps = List.copyOf(mishaps);
+  }
+
+  /** A copy from which only scenarios are made, in which the workload generates the operations. */
+  public FailedRun<R> withoutItsOperations() {
+    return new FailedRun<>(
+        schedule.generating(Duration.ZERO), history, contradiction, otherNanos, mishaps, recording);
   }
 
   /** A copy whose schedule has the operations that the workload has generated. */

@@ -86,7 +86,7 @@ public final class RealTrials<R> implements Trials {
   @Override
   public List<Reduction> likelyCauses() {
     RunSchedule whole = smallest.schedule();
-    if (!keepsOperations && !whole.faults().isEmpty()) {
+    if (recorded.schedule().load().isPresent() || (!keepsOperations && !whole.faults().isEmpty())) {
       return smallest.equals(recorded)
           ? NearestFaults.of(recorded, load(MEAN_TIMES, LOAD_MAX))
           : List.of();

@@ -97,7 +97,6 @@ public final class Shrinker {
         before = current;
         round();
       } while (!current.equals(before) && !trials.isOver());
-      hasMinimalGroups |= !trials.isOver();
     }
     return current;
   }
