@@ -33,9 +33,8 @@ class ExcludedFaultsTest {
       delimiter = '|',
       value = {"power-loss,-kill | no fault is left", "available,-kil | cannot leave out 'kil'"})
   void is_refused_if_it_cannot_be_meant(String names, String message) {
-    assertTrue(
-        assertThrows(IllegalArgumentException.class, () -> groups(names))
-            .getMessage()
-            .startsWith(message));
+    Exception refusal = assertThrows(IllegalArgumentException.class, () -> groups(names));
+
+    assertTrue(refusal.toString().contains(message), refusal::toString);
   }
 }

@@ -88,7 +88,7 @@ class FindingsFolderTest {
     Path file = Files.writeString(path.resolve("02643819/finding.json"), content);
 
     BadArguments refusal = assertThrows(BadArguments.class, () -> night(2, failed(UNSYNCED)));
-    assertTrue(refusal.getMessage().contains(file.toString()), refusal::getMessage);
+    assertTrue(refusal.toString().contains(file.toString()), refusal::toString);
     assertEquals(content, Files.readString(file));
   }
 

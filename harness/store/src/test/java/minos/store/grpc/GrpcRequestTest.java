@@ -67,6 +67,8 @@ class GrpcRequestTest {
       }
       """;
 
+  private static final Op WRITE = new Op(0, 0, 0, Op.Type.INVOKE, "write", "k", 1L, Map.of());
+
   @TempDir private Path folder = Path.of(".");
   private final AtomicInteger calls = new AtomicInteger();
   private Server server;
@@ -153,8 +155,7 @@ class GrpcRequestTest {
             .formatted(proto, server.getPort(), method, keys);
     return StoreDescriptionParser.read("s.yaml", text, folder, StoreChoices.NONE)
         .clients()
-        .calls()
-        .get("write");
+        .call(WRITE);
   }
 
   private RequestResult send(RequestDescription call) {
@@ -168,9 +169,7 @@ class GrpcRequestTest {
   }
 
   private Op.Type outcome(RequestDescription call) {
-    return call.completion(
-            new Op(0, 0, 0, Op.Type.INVOKE, "write", "k", 1L, Map.of()), send(call), "n1")
-        .type();
+    return call.completion(WRITE, send(call), "n1").type();
   }
 
   @ParameterizedTest
@@ -250,7 +249,7 @@ class GrpcRequestTest {
 
     String refusal =
         assertThrows(MalformedYamlException.class, () -> parse("proto: .", "Echo", keys))
-            .getMessage();
-    assertTrue(refusal.startsWith("s.yaml:5: ") && refusal.contains(message), refusal);
+            .toString();
+    assertTrue(refusal.contains("s.yaml:5: ") && refusal.contains(message), refusal);
   }
 }

@@ -52,6 +52,6 @@ class ExampleRequestTest {
     BadArguments refusal =
         assertThrows(BadArguments.class, () -> ExampleRequest.of("--write", command, Path.of("")));
 
-    assertTrue(refusal.getMessage().contains(message), refusal::getMessage);
+    assertTrue(refusal.toString().contains(message), refusal::toString);
   }
 }
