@@ -49,6 +49,7 @@ public record RecordedFailure(
       long runs,
       boolean isComplete,
       boolean isMinimal,
+      List<String> otherTriggers,
       Map<String, FinishedRun> others) {
 
     /** Empty if no smaller run has failed. */
@@ -136,10 +137,21 @@ public record RecordedFailure(
     Shrinker shrinker =
         new Shrinker(
             whole.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {});
-    RunSchedule unused = (isForSuite ? shrinker.withoutNewPauses() : shrinker).run();
+    List<String> otherTriggers = List.of();
+    if (isForSuite) {
+      shrinker.withoutNewPauses().reduceFaultGroups();
+      otherTriggers =
+          wanted.kind() == Finding.Kind.CONTRADICTION ? trials.otherTriggers() : List.of();
+    }
+    RunSchedule unused = shrinker.run();
     boolean isComplete = !trials.isOver();
     return new Shrunk(
-        trials.result(), trials.count(), isComplete, shrinker.hasMinimalGroups(), setting.others());
+        trials.result(),
+        trials.count(),
+        isComplete,
+        shrinker.hasMinimalGroups(),
+        otherTriggers,
+        setting.others());
   }
 
   /**

@@ -74,7 +74,7 @@ final class SuitesPage {
           .open("tr")
           .open("td")
           .leaf("b", each.status().label())
-          .text(" " + each.fingerprint() + " " + each.key().inWords());
+          .text(" " + each.fingerprint() + " " + each.example().inWords());
       markup.empty("br").text(new FindingText(each).commits()).close();
       for (Night night : nights) {
         markup.open("td");

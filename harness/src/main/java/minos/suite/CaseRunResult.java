@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.TrackedFinding;
 import minos.untested.NotTested;
 
@@ -70,7 +70,7 @@ public record CaseRunResult(
    * @param fingerprint of its {@link TrackedFinding}; in a single run, of its symptom
    * @param firstSeen start of the first earlier suite that found it; empty if none did
    * @param knownBug the known bug of the store that it is, in words; empty if it is not known
-   * @param sightings one for each symptom of the run; none in reports before version 0.5.0
+   * @param occurrences one for each symptom of the run; none in reports before version 0.5.0
    */
   public record Finding(
       String anomaly,
@@ -78,20 +78,21 @@ public record CaseRunResult(
       String fingerprint,
       Optional<Instant> firstSeen,
       Optional<String> knownBug,
-      List<Sighting> sightings) {
+      List<Occurrence> occurrences) {
 
     public Finding trackedAs(TrackedFinding tracked) {
       Optional<Instant> first =
           tracked.status().hasAppeared()
               ? Optional.empty()
               : Optional.of(tracked.span().first().started());
-      return new Finding(anomaly, circumstances, tracked.fingerprint(), first, knownBug, sightings);
+      return new Finding(
+          anomaly, circumstances, tracked.fingerprint(), first, knownBug, occurrences);
     }
 
-    /** Replaces the sighting with the same symptom. */
-    public Finding with(Sighting shrunk) {
-      List<Sighting> all =
-          sightings.stream()
+    /** Replaces the occurrence with the same symptom. */
+    public Finding with(Occurrence shrunk) {
+      List<Occurrence> all =
+          occurrences.stream()
               .map(it -> it.symptom().equals(shrunk.symptom()) ? shrunk : it)
               .toList();
       return new Finding(anomaly, circumstances, fingerprint, firstSeen, knownBug, all);
@@ -160,8 +161,8 @@ public record CaseRunResult(
     return why.stream().findFirst().orElse(ending == Ending.VALID ? "no violation found" : "");
   }
 
-  public List<Sighting> sightings() {
-    return finding.map(Finding::sightings).orElse(List.of());
+  public List<Occurrence> occurrences() {
+    return finding.map(Finding::occurrences).orElse(List.of());
   }
 
   public CaseRunResult with(Finding found) {

@@ -207,6 +207,17 @@ public final class RealTrials<R> implements Trials {
         Math.clamp((long) (meanTimes * meanNanos), LOAD_MIN.toNanos(), max.toNanos()));
   }
 
+  /** The other groups of faults with which the smallest scenario so far fails, too. */
+  public List<String> otherTriggers() {
+    return smallest.equals(recorded)
+        ? List.of()
+        : WeakerFaults.otherWaysToLag(smallest.schedule()).stream()
+            .filter(
+                other -> !repeat(timed(other).schedule(), 2, 1, reserveNanos()).failed().isEmpty())
+            .map(Reduction::what)
+            .toList();
+  }
+
   /** Measures how often the smallest run fails, in the time that is left. */
   public Result<R> result() {
     if (smallest.equals(recorded)) {

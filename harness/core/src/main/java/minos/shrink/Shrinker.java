@@ -83,13 +83,8 @@ public final class Shrinker {
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    // A whole real run is too long to be repeated with every small change.
-    boolean hasFailed = trials.areCheap();
-    while (!hasFailed && !trials.isOver()) {
-      hasFailed = firstOf(trials.likelyCauses(), seeds).isPresent();
-    }
-    if (!trials.areCheap()) {
-      faultGroups();
+    if (!trials.areCheap() && !hasMinimalGroups) {
+      reduceFaultGroups();
     }
     for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= MORE_SEEDS) {
       RunSchedule before;
@@ -107,7 +102,12 @@ public final class Shrinker {
   }
 
   /** Comes first where runs are costly, since these groups say what kind of bug it is. */
-  private void faultGroups() {
+  public void reduceFaultGroups() {
+    // A whole real run is too long to be repeated with every small change.
+    boolean hasFailed = false;
+    while (!hasFailed && !trials.isOver()) {
+      hasFailed = firstOf(trials.likelyCauses(), seeds).isPresent();
+    }
     boolean isSmaller = true;
     while (isSmaller) {
       isSmaller = firstOf(WeakerFaults.ofGroups(current), seeds).isPresent();

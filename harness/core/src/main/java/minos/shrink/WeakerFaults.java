@@ -1,9 +1,12 @@
 package minos.shrink;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
@@ -34,6 +37,9 @@ public final class WeakerFaults {
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.POWER_LOSS),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
           new Replacement(BuiltInFaultType.KILL, BuiltInFaultType.PAUSE));
+
+  private static final List<FaultType> LAGGING =
+      List.of(BuiltInFaultType.PARTITION, BuiltInFaultType.PAUSE, BuiltInFaultType.KILL);
 
   private record Replacement(FaultType strong, FaultType weak) {
     FaultScript.Entry in(FaultScript.Entry entry) {
@@ -88,6 +94,32 @@ public final class WeakerFaults {
     return smaller.entrySet().stream()
         .filter(each -> !groups(each.getKey()).equals(groups))
         .map(each -> new Reduction(each.getValue(), schedule.withFaults(each.getKey())))
+        .toList();
+  }
+
+  /**
+   * If a scenario only lets nodes fall behind, the same with each other way to do that, by its
+   * group. A node that answers from its old state does so after a partition, a pause and a kill
+   * alike.
+   */
+  static List<Reduction> otherWaysToLag(RunSchedule schedule) {
+    List<FaultType> others =
+        LAGGING.stream()
+            .filter(type -> !groups(schedule.faults()).equals(List.of(FaultGroups.of(type))))
+            .toList();
+    if (schedule.nodes() == 1 || others.equals(LAGGING)) {
+      return List.of();
+    }
+    FaultScript.Entry longest =
+        Collections.max(
+            schedule.faults(), Comparator.comparingLong(it -> it.end().orElseThrow() - it.begin()));
+    return others.stream()
+        .map(type ->
+            new Reduction(
+                FaultGroups.of(type),
+                schedule.withFaults(
+                    List.of(
+                        longest.with(type.variant("one").orElseThrow()).ledBy(Optional.empty())))))
         .toList();
   }
 

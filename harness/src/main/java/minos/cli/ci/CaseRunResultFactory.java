@@ -30,7 +30,7 @@ import minos.report.statistics.Percentiles;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.suite.CaseRunResult;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.time.WallClock;
 
@@ -106,7 +106,7 @@ public final class CaseRunResultFactory {
   private static CaseRunResult.Finding finding(
       FinishedRun finished, String store, RunReport report, Optional<StoreFailure> failure) {
     Finding first = finished.outcome().distinctFindings().getFirst();
-    List<Sighting> sightings = sightings(finished, store);
+    List<Occurrence> occurrences = occurrences(finished, store);
     String fingerprint = Symptom.of(first, store, workload(finished)).signature().fingerprint();
     Optional<String> knownBug = finished.info().knownBug().map(KnownBug::toString);
     String anomaly =
@@ -125,7 +125,7 @@ public final class CaseRunResultFactory {
               : "with " + first.signature().inWords();
 
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug, sightings);
+          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug, occurrences);
     }
     anomaly =
         anomaly.equals(CheckFindings.UNNAMED) ? anomaly + " in " + workload(finished) : anomaly;
@@ -137,30 +137,26 @@ public final class CaseRunResultFactory {
                     found, report.faultPeriods(), report.surroundings().nodeActivity().nodes()))
             .orElse("");
     return new CaseRunResult.Finding(
-        anomaly, circumstances, fingerprint, Optional.empty(), knownBug, sightings);
+        anomaly, circumstances, fingerprint, Optional.empty(), knownBug, occurrences);
   }
 
   private static String workload(FinishedRun finished) {
     return finished.info().test().clients().workload();
   }
 
-  private static List<Sighting> sightings(FinishedRun finished, String store) {
-    Map<Symptom, Sighting> sightings = new LinkedHashMap<>();
+  private static List<Occurrence> occurrences(FinishedRun finished, String store) {
+    Map<Symptom, Occurrence> occurrences = new LinkedHashMap<>();
     for (Finding found : finished.outcome().distinctFindings()) {
       if (found.isViolation()
           || StoreFailure.foundBy(found.check()).map(it -> isCertain(it, finished)).orElse(true)) {
         Symptom symptom = Symptom.of(found, store, workload(finished));
-        sightings.putIfAbsent(
+        occurrences.putIfAbsent(
             symptom,
-            new Sighting(
-                symptom,
-                found.sentence(),
-                faultGroups(finished.faults(), seenNanos(found)),
-                false,
-                Optional.empty()));
+            new Occurrence(
+                symptom, found.sentence(), faultGroups(finished.faults(), seenNanos(found))));
       }
     }
-    return List.copyOf(sightings.values());
+    return List.copyOf(occurrences.values());
   }
 
   /** Later faults cannot have caused it. */

@@ -62,7 +62,7 @@ final class CaseAttempts {
     FindingMatcher matcher = rules.matcher();
     int passed = CaseReport.missed(runs);
     return !matcher.showsReplayedFinding(one, runs.getLast())
-        && runs.getLast().sightings().stream()
+        && runs.getLast().occurrences().stream()
             .allMatch(it -> matcher.quarantineOf(one, it).isPresent())
         && passed < one.attempts()
         && runs.size() - passed <= passed + rules.suite().retries();

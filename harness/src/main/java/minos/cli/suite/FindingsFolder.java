@@ -16,7 +16,7 @@ import minos.results.Scenario;
 import minos.schema.StoredJsonFormat;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingMemory;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingJson;
 import minos.suite.report.IssueText;
@@ -98,15 +98,8 @@ record FindingsFolder(Path path, boolean isNamed) {
   }
 
   private void write(TrackedFinding found) throws FileAccessException {
-    Sighting example = found.example();
-    TrackedFinding finding =
-        found.with(
-            new Sighting(
-                example.symptom(),
-                withoutFolders(example.why()),
-                example.faults(),
-                example.isMinimal(),
-                example.scenario()));
+    Occurrence example = found.example();
+    TrackedFinding finding = found.with(example.withWhy(withoutFolders(example.why())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
     FileAccessException.writeNamedOrThrow(folder.path(), Files::createDirectories);
     if (example.scenario().isPresent()) {

@@ -54,7 +54,7 @@ record ReplayCases(
             .filter(it -> it.example().scenario().isPresent())
             .sorted(
                 Comparator.comparing((TrackedFinding it) -> !it.isOpen())
-                    .thenComparing(it -> it.history().nights().getLast().replays().runs()))
+                    .thenComparingInt(it -> it.history().nights().getLast().replays().runs()))
             .toList();
     List<SuiteCase> cases = new ArrayList<>();
     for (TrackedFinding finding : findings) {

@@ -230,7 +230,7 @@ final class SuiteRunner {
   /** A quarantined finding must not take the time of cases that have to run. */
   private void reserveTimeToShrink(SuiteCase one, CaseRunResult attempt) {
     boolean hasSpareTime = rules.suite().mustRun().share() < 0.5;
-    FindingMatcher.sightings(one, attempt).stream()
+    FindingMatcher.occurrences(one, attempt).stream()
         .filter(it -> rules.shrinks() && rules.matcher().needsShrinking(one, it))
         .filter(it -> hasSpareTime || rules.matcher().quarantineOf(one, it).isEmpty())
         .forEach(it -> toShrink.add(it.symptom()));

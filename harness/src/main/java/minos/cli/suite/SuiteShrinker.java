@@ -17,13 +17,13 @@ import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.Scenario;
-import minos.scenario.SightingShrinker;
+import minos.scenario.OccurrenceShrinker;
 import minos.shrink.ShrinkDeadline;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.NightBudget;
 import minos.suite.SuiteCase;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.triage.FindingMatcher;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class SuiteShrinker {
   /**
    * @param index of the case
    */
-  private record Candidate(int index, CaseReport report, int attempt, Sighting sighting) {
+  private record Candidate(int index, CaseReport report, int attempt, Occurrence occurrence) {
     CaseRunResult run() {
       return report.attempts().get(attempt);
     }
@@ -60,10 +60,10 @@ final class SuiteShrinker {
     List<CaseReport> cases = new ArrayList<>(finished);
     List<Candidate> waiting = candidates(cases);
     while (!waiting.isEmpty()) {
-      int symptoms = (int) waiting.stream().map(it -> it.sighting().symptom()).distinct().count();
+      int symptoms = (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
       Candidate next = waiting.removeFirst();
       try {
-        Sighting shrunk =
+        Occurrence shrunk =
             shrink(
                 next,
                 isStopped
@@ -83,7 +83,7 @@ final class SuiteShrinker {
   }
 
   private boolean isExplained(Candidate one) {
-    return !rules.matcher().needsShrinking(one.report().testCase(), one.sighting());
+    return !rules.matcher().needsShrinking(one.report().testCase(), one.occurrence());
   }
 
   /** Keeps what it has, and starts no further run. From any thread. */
@@ -98,25 +98,25 @@ final class SuiteShrinker {
     for (int index = 0; index < cases.size(); index++) {
       CaseReport each = cases.get(index);
       for (int attempt = 0; attempt < each.attempts().size(); attempt++) {
-        for (Sighting sighting :
-            FindingMatcher.sightings(each.testCase(), each.attempts().get(attempt))) {
-          all.add(new Candidate(index, each, attempt, sighting));
+        for (Occurrence occurrence :
+            FindingMatcher.occurrences(each.testCase(), each.attempts().get(attempt))) {
+          all.add(new Candidate(index, each, attempt, occurrence));
         }
       }
     }
     all.removeIf(this::isExplained);
     all.sort(
         Comparator.comparing((Candidate it) ->
-                rules.matcher().quarantineOf(it.report().testCase(), it.sighting()).isPresent())
-            .thenComparing(it -> it.sighting().possibleCauses().size())
+                rules.matcher().quarantineOf(it.report().testCase(), it.occurrence()).isPresent())
+            .thenComparingInt(it -> it.occurrence().possibleCauses().size())
             .thenComparing(it -> it.run().times().wall()));
     return all;
   }
 
-  private Sighting shrink(Candidate candidate, Duration time)
+  private Occurrence shrink(Candidate candidate, Duration time)
       throws BadArguments, FileAccessException {
     if (time.isPositive()) {
-      printer.shrinking(candidate.sighting().symptom(), time);
+      printer.shrinking(candidate.occurrence().symptom(), time);
     }
     SuiteCase one = candidate.report().testCase();
     ResolvedRun run = options.parse(one);
@@ -124,9 +124,9 @@ final class SuiteShrinker {
     deadline = end;
     RecordedRun recorded =
         RecordedRun.in(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
-    Sighting shrunk =
-        new SightingShrinker(recorded, run.workload(), run.system(), end)
-            .shrink(candidate.sighting());
+    Occurrence shrunk =
+        new OccurrenceShrinker(recorded, run.workload(), run.system(), end)
+            .shrink(candidate.occurrence());
     return shrunk.with(shrunk.scenario().map(it -> portable(it, one, run.system().secrets())));
   }
 

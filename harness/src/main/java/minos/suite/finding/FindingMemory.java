@@ -39,7 +39,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   }
 
   /**
-   * The latest commit that was free of a bug. The night before its first sighting may have missed
+   * The latest commit that was free of a bug. The night before its first occurrence may have missed
    * it: for one that shows in 6 of 30 runs, this goes back until 24 runs with its faults have
    * passed.
    */

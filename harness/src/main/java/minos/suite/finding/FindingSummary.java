@@ -50,9 +50,12 @@ public record FindingSummary(
             .formatted(finding.key().symptom().inWords(), finding.fingerprint())
         : "%s: left out where a case has other faults, to look behind the quarantined %s"
             .formatted(
-                trigger.stream()
-                    .map(FaultGroups::inWords)
-                    .collect(Collectors.joining(" together with ")),
+                finding.example().triggers().stream()
+                    .map(groups ->
+                        groups.stream()
+                            .map(FaultGroups::inWords)
+                            .collect(Collectors.joining(" together with ")))
+                    .collect(Collectors.joining(", ")),
                 finding.fingerprint());
   }
 }

@@ -9,13 +9,13 @@ import minos.suite.finding.FindingHistory.Entry;
  * A finding over the nights: the content of its folder.
  *
  * @param formerly the provisional fingerprint of a finding that was joined with it
- * @param example the sighting with the best scenario
+ * @param example the occurrence with the best scenario
  * @param quarantine the one that covered it in its latest night, in words
  */
 public record TrackedFinding(
     String fingerprint,
     Optional<String> formerly,
-    Sighting example,
+    Occurrence example,
     Span span,
     FindingHistory history,
     Optional<String> quarantine) {
@@ -87,7 +87,7 @@ public record TrackedFinding(
     return new TrackedFinding(fingerprint, formerly, example, span, other, quarantine);
   }
 
-  public TrackedFinding with(Sighting other) {
+  public TrackedFinding with(Occurrence other) {
     return new TrackedFinding(fingerprint, formerly, other, span, history, quarantine);
   }
 

@@ -23,7 +23,7 @@ public final class AttemptJson {
   private static final String FAULT_UNAVAILABLE = "faultUnavailable";
   private static final String KNOWN_BUG = "knownBug";
   private static final String SECOND_OPINION = "secondOpinion";
-  private static final String SIGHTINGS = "sightings";
+  private static final String OCCURRENCES = "occurrences";
   private static final String FAULT_GROUPS = "faultGroups";
 
   private AttemptJson() {}
@@ -74,8 +74,8 @@ public final class AttemptJson {
           finding.firstSeen().ifPresent(first -> node.put("firstSeen", first.toString()));
           finding.knownBug().ifPresent(bug -> node.put(KNOWN_BUG, bug));
           finding
-              .sightings()
-              .forEach(it -> FindingJson.fill(node.withArray(SIGHTINGS).addObject(), it));
+              .occurrences()
+              .forEach(it -> FindingJson.fill(node.withArray(OCCURRENCES).addObject(), it));
         });
     attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
     CaseRunResult.Figures figures = attempt.figures();
@@ -113,7 +113,7 @@ public final class AttemptJson {
                     fingerprint,
                     SuiteJson.optional(node, "firstSeen").map(Instant::parse),
                     SuiteJson.optional(node, KNOWN_BUG),
-                    node.path(SIGHTINGS).valueStream().map(FindingJson::sighting).toList())),
+                    node.path(OCCURRENCES).valueStream().map(FindingJson::occurrence).toList())),
         SuiteJson.optional(node, SECOND_OPINION),
         new CaseRunResult.Times(
             Instant.parse(JsonTrees.requiredText(node, "ended")),

@@ -25,8 +25,8 @@ import minos.suite.finding.FindingHistory;
 import minos.suite.finding.FindingStatus;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.PassedRuns;
-import minos.suite.finding.Sighting;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
@@ -73,7 +73,7 @@ public final class FindingJson {
   static void fill(ObjectNode node, TrackedFinding finding) {
     node.put("fingerprint", finding.fingerprint())
         .put("status", finding.status().label())
-        .put("title", finding.key().inWords());
+        .put("title", finding.example().inWords());
     finding.formerly().ifPresent(old -> node.put("formerly", old));
     finding.quarantine().ifPresent(how -> node.put("quarantine", how));
     fill(node, finding.example().with(Optional.empty()));
@@ -98,7 +98,7 @@ public final class FindingJson {
     return new TrackedFinding(
         requiredText(node, "fingerprint"),
         optional(node, "formerly"),
-        sighting(node),
+        occurrence(node),
         new TrackedFinding.Span(
             optional(node, "lastCommitWithout"),
             night(node, "firstSeen", "firstCommit"),
@@ -121,31 +121,33 @@ public final class FindingJson {
         replays);
   }
 
-  static void fill(ObjectNode node, Sighting sighting) {
-    Symptom symptom = sighting.symptom();
+  static void fill(ObjectNode node, Occurrence occurrence) {
+    Symptom symptom = occurrence.symptom();
     node.put("store", symptom.store())
         .put("kind", symptom.kind().words())
         .put("reason", symptom.signature().reason());
     symptom.signature().frames().forEach(node.putArray("frames")::add);
-    sighting.faults().forEach(node.putArray("faults")::add);
-    node.put("minimal", sighting.isMinimal())
+    occurrence.faults().forEach(node.putArray("faults")::add);
+    occurrence.alsoAfter().forEach(group -> node.withArray("alsoAfter").add(group));
+    node.put("minimal", occurrence.isMinimal())
         .put("needsTrigger", symptom.needsTrigger())
-        .put("why", sighting.why());
-    sighting.scenario().ifPresent(it -> node.set("scenario", JsonTrees.parseOwn(it.toJson())));
+        .put("why", occurrence.why());
+    occurrence.scenario().ifPresent(it -> node.set("scenario", JsonTrees.parseOwn(it.toJson())));
   }
 
-  static Sighting sighting(JsonNode node) {
+  static Occurrence occurrence(JsonNode node) {
     Symptom symptom =
         new Symptom(
             requiredText(node, "store"),
             oneOf(node, "kind", Finding.Kind.values(), Finding.Kind::words),
             new Signature(node.path("reason").asText(), JsonTrees.texts(node.path("frames"))),
             node.path("needsTrigger").asBoolean());
-    return new Sighting(
+    return new Occurrence(
         symptom,
         node.path("why").asText(),
         JsonTrees.texts(node.path("faults")),
         node.path("minimal").asBoolean(),
+        JsonTrees.texts(node.path("alsoAfter")),
         Scenario.read(node.path("scenario")));
   }
 

@@ -44,7 +44,7 @@ public record FindingText(TrackedFinding finding) {
 
   /** Names the store only if the suite has several. */
   public String title(SuiteReport report) {
-    return (report.stores().size() > 1 ? finding.store() + ": " : "") + finding.key().inWords();
+    return (report.stores().size() > 1 ? finding.store() + ": " : "") + finding.example().inWords();
   }
 
   /**

@@ -20,7 +20,12 @@ public final class IssueText {
             "# Finding %s: %s\n\n"
                 .formatted(finding.fingerprint(), finding.key().symptom().kind().words()));
     page.append(
-        block(finding.store() + ": " + finding.key().inWords() + "\n\n" + finding.example().why()));
+        block(
+            finding.store()
+                + ": "
+                + finding.example().inWords()
+                + "\n\n"
+                + finding.example().why()));
     page.append(
 """
 - Status: %s

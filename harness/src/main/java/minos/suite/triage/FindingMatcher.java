@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +20,7 @@ import minos.suite.SuiteReport;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingKey;
 import minos.suite.finding.FindingMemory;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.TrackedFinding;
 
 /**
@@ -37,7 +36,7 @@ public final class FindingMatcher {
   private final LocalDate today;
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
   private final Map<FindingKey, FailureRate> replays = new HashMap<>();
-  private final Set<FindingKey> shrunk = new HashSet<>();
+  private final Map<FindingKey, Occurrence> shrunk = new HashMap<>();
   private final Set<FindingKey> recognized = new LinkedHashSet<>();
 
   /**
@@ -52,8 +51,8 @@ public final class FindingMatcher {
   }
 
   /** Those of a run, unless its case has a planted or published bug to find. */
-  public static List<Sighting> sightings(SuiteCase one, CaseRunResult run) {
-    return one.expects() == SuiteCase.Expectation.VALID ? run.sightings() : List.of();
+  public static List<Occurrence> occurrences(SuiteCase one, CaseRunResult run) {
+    return one.expects() == SuiteCase.Expectation.VALID ? run.occurrences() : List.of();
   }
 
   public void add(SuiteCase one, CaseRunResult run) {
@@ -63,16 +62,16 @@ public final class FindingMatcher {
           .ifPresent(
               key -> replays.merge(key, new FailureRate(hasFailed ? 1 : 0, 1), FailureRate::plus));
     }
-    sightings(one, run).forEach(this::add);
+    occurrences(one, run).forEach(this::add);
   }
 
-  public void add(Sighting sighting) {
-    register(sighting.key());
-    if (sighting.scenario().isPresent()) {
-      shrunk.add(sighting.key());
+  public void add(Occurrence occurrence) {
+    register(occurrence.key());
+    if (occurrence.scenario().isPresent()) {
+      shrunk.put(occurrence.key(), occurrence);
     }
-    if (sighting.key().isProvisional() && !quarantine.isEmpty()) {
-      recognizeQuarantined(sighting);
+    if (occurrence.key().isProvisional() && !quarantine.isEmpty()) {
+      recognizeQuarantined(occurrence);
     }
   }
 
@@ -85,9 +84,9 @@ public final class FindingMatcher {
    * Lets a quarantine work without the folder of findings, as in a gate or after a lost cache. A
    * failure after kills and pauses has only four possible triggers, so each fingerprint is tried.
    */
-  private void recognizeQuarantined(Sighting sighting) {
+  private void recognizeQuarantined(Occurrence occurrence) {
     List<List<String>> triggers = new ArrayList<>(List.of(List.of()));
-    for (String group : sighting.possibleCauses()) {
+    for (String group : occurrence.possibleCauses()) {
       triggers.addAll(
           triggers.stream()
               .filter(it -> it.size() < GUESSED_GROUPS_MAX)
@@ -95,7 +94,7 @@ public final class FindingMatcher {
               .toList());
     }
     triggers.stream()
-        .map(it -> new FindingKey(sighting.symptom(), Optional.of(it)))
+        .map(it -> new FindingKey(occurrence.symptom(), Optional.of(it)))
         .filter(key -> quarantineOf(key).isPresent())
         .forEach(recognized::add);
     recognized.forEach(this::register);
@@ -111,7 +110,8 @@ public final class FindingMatcher {
 
   public boolean showsReplayedFinding(SuiteCase one, CaseRunResult run) {
     return replayedBy(one)
-        .filter(key -> run.sightings().stream().anyMatch(it -> it.symptom().equals(key.symptom())))
+        .filter(
+            key -> run.occurrences().stream().anyMatch(it -> it.symptom().equals(key.symptom())))
         .isPresent();
   }
 
@@ -119,31 +119,43 @@ public final class FindingMatcher {
    * A failure that was not shrunk belongs to a finding that is still there, if it has its symptom
    * and its trigger.
    */
-  FindingKey keyOf(SuiteCase one, Sighting sighting) {
-    if (!sighting.key().isProvisional()) {
-      return sighting.key();
+  FindingKey keyOf(SuiteCase one, Occurrence occurrence) {
+    if (!occurrence.key().isProvisional()) {
+      return occurrence.key();
     }
     Comparator<FindingKey> likelihood =
         Comparator.comparing(this::isStillThere)
             .thenComparing(key -> replayedBy(one).equals(Optional.of(key)))
             .thenComparing(this::isConfirmed)
-            .thenComparing(key -> sighting.faults().containsAll(key.trigger().orElseThrow()))
-            .thenComparing(key -> key.trigger().orElseThrow().size());
+            .thenComparing(key -> occurrence.faults().containsAll(key.trigger().orElseThrow()))
+            .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
-        .filter(sighting::fits)
+        .filter(key -> canCause(key, occurrence))
         .filter(key -> isStillThere(key) || isConfirmed(key))
         .max(likelihood)
-        .orElse(sighting.key());
+        .orElse(occurrence.key());
+  }
+
+  boolean canCause(FindingKey key, Occurrence occurrence) {
+    return key.symptom().equals(occurrence.symptom())
+        && triggers(key).stream().anyMatch(occurrence.possibleCauses()::containsAll);
+  }
+
+  private List<List<String>> triggers(FindingKey key) {
+    return Optional.ofNullable(shrunk.get(key))
+        .or(() -> memory.find(key).map(TrackedFinding::example))
+        .map(Occurrence::triggers)
+        .orElse(key.trigger().stream().toList());
   }
 
   private boolean isConfirmed(FindingKey key) {
-    return shrunk.contains(key) || replays.getOrDefault(key, FailureRate.NONE).failed() > 0;
+    return shrunk.containsKey(key) || replays.getOrDefault(key, FailureRate.NONE).failed() > 0;
   }
 
   /** False if it was gone, or has passed enough replays, unless shrinking has found it again. */
   private boolean isStillThere(FindingKey key) {
     TrackedFinding known = memory.find(key).orElse(null);
-    if (known == null || shrunk.contains(key)) {
+    if (known == null || shrunk.containsKey(key)) {
       return true;
     }
     return known.isOpen()
@@ -152,13 +164,13 @@ public final class FindingMatcher {
   }
 
   /** Whether its trigger is unknown, or no scenario shows it; a night tries that once. */
-  public boolean needsShrinking(SuiteCase one, Sighting sighting) {
-    FindingKey key = keyOf(one, sighting);
+  public boolean needsShrinking(SuiteCase one, Occurrence occurrence) {
+    FindingKey key = keyOf(one, occurrence);
     boolean hasScenario =
         isStillThere(key) && memory.find(key).filter(TrackedFinding::isReproducible).isPresent();
-    return sighting.scenario().isEmpty()
-        && !shrunk.contains(key)
-        && !shrunk.contains(sighting.key())
+    return occurrence.scenario().isEmpty()
+        && !shrunk.containsKey(key)
+        && !shrunk.containsKey(occurrence.key())
         && (key.isProvisional() || !hasScenario);
   }
 
@@ -175,26 +187,26 @@ public final class FindingMatcher {
         .findFirst();
   }
 
-  public Optional<Quarantine> quarantineOf(SuiteCase one, Sighting sighting) {
-    return quarantineOf(keyOf(one, sighting));
+  public Optional<Quarantine> quarantineOf(SuiteCase one, Occurrence occurrence) {
+    return quarantineOf(keyOf(one, occurrence));
   }
 
   /**
-   * The sighting that decides about a run: the first that is not quarantined, or else the first.
+   * The occurrence that decides about a run: the first that is not quarantined, or else the first.
    */
-  Optional<Sighting> decisive(SuiteCase one, CaseRunResult run) {
-    return sightings(one, run).stream()
+  Optional<Occurrence> decisive(SuiteCase one, CaseRunResult run) {
+    return occurrences(one, run).stream()
         .min(Comparator.comparing(it -> quarantineOf(one, it).isPresent()));
   }
 
   /** The result of a case; it is quarantined only if all its findings are. */
   public CaseReport report(SuiteCase one, List<CaseRunResult> attempts) {
     CaseReport plain = CaseReport.of(one, attempts, quarantine, today);
-    Sighting decisive = decisive(one, attempts.getLast()).orElse(null);
+    Occurrence decisive = decisive(one, attempts.getLast()).orElse(null);
     if (decisive == null || plain.status() == CaseStatus.QUARANTINED) {
       return plain;
     }
-    boolean isFirst = decisive.equals(attempts.getLast().sightings().getFirst());
+    boolean isFirst = decisive.equals(attempts.getLast().occurrences().getFirst());
     return quarantineOf(one, decisive)
         .map(plain::excusedBy)
         .orElse(isFirst ? plain : new CaseReport(one, plain.status(), decisive.why(), attempts));
@@ -213,7 +225,7 @@ public final class FindingMatcher {
         .filter(key ->
             recognized.contains(key)
                 || memory.find(key).flatMap(it -> it.example().scenario()).isPresent())
-        .flatMap(key -> key.trigger().stream())
+        .flatMap(key -> triggers(key).stream())
         .filter(groups -> !groups.isEmpty())
         .toList();
   }

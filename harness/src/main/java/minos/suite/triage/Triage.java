@@ -21,8 +21,8 @@ import minos.suite.finding.FindingMemory;
 import minos.suite.finding.FindingStatus;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.PassedRuns;
-import minos.suite.finding.Sighting;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.finding.TrackedFinding.Span;
 
@@ -40,7 +40,7 @@ public final class Triage {
   /** The report with its findings, and the memory after that night. */
   public record Result(SuiteReport report, FindingMemory memory) {}
 
-  private record Failure(SuiteCase testCase, Sighting sighting) {}
+  private record Failure(SuiteCase testCase, Occurrence occurrence) {}
 
   private Triage(FindingMemory memory, SuiteReport report) {
     this.report = report;
@@ -50,7 +50,7 @@ public final class Triage {
     for (CaseReport each : report.cases()) {
       SuiteCase one = each.testCase();
       each.attempts().stream()
-          .flatMap(run -> FindingMatcher.sightings(one, run).stream())
+          .flatMap(run -> FindingMatcher.occurrences(one, run).stream())
           .forEach(it ->
               failures
                   .computeIfAbsent(matcher.keyOf(one, it), key -> new ArrayList<>())
@@ -115,7 +115,7 @@ public final class Triage {
             .filter(any -> !status.hasAppeared())
             .map(TrackedFinding::span)
             .orElse(new Span(Optional.empty(), night, night));
-    Sighting example = example(key, its);
+    Occurrence example = example(key, its);
     TrackedFinding finding =
         new TrackedFinding(
             matcher.fingerprint(key),
@@ -126,7 +126,12 @@ public final class Triage {
             span,
             history.and(entry(example, status, its)),
             matcher.quarantineOf(key).or(() -> quarantineOfCases(its)).map(Quarantine::sentence));
-    return finding.with(new Span(before.lastCommitWithout(finding), span.first(), night));
+    // While a bug with a weaker trigger fails this scenario, too, a fix of this one would not show.
+    boolean isMasked =
+        failures.keySet().stream()
+            .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
+    return finding.with(
+        new Span(before.lastCommitWithout(finding), span.first(), isMasked ? span.last() : night));
   }
 
   private TrackedFinding notSeen(TrackedFinding known) {
@@ -151,18 +156,18 @@ public final class Triage {
             && known.history().sinceLastFailure().nights().isEmpty()
             && !failures.containsKey(known.key());
     return failures.keySet().stream()
-        .filter(key -> canJoin && known.example().fits(key))
+        .filter(key -> canJoin && matcher.canCause(key, known.example()))
         .findFirst();
   }
 
   /** A new scenario replaces the stored one only if it has failed again. */
-  private Sighting example(FindingKey key, List<Failure> its) {
-    Sighting best =
+  private Occurrence example(FindingKey key, List<Failure> its) {
+    Occurrence best =
         its.stream()
-            .map(Failure::sighting)
+            .map(Failure::occurrence)
             .max(
-                Comparator.comparing((Sighting it) -> it.key().equals(key))
-                    .thenComparing(it -> it.scenarioRate().failed())
+                Comparator.comparing((Occurrence it) -> it.key().equals(key))
+                    .thenComparingInt(it -> it.scenarioRate().failed())
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
     boolean isShrunk = best.key().equals(key) && best.scenarioRate().failed() > 0;
@@ -173,11 +178,16 @@ public final class Triage {
         .orElse(
             best.key().equals(key)
                 ? best
-                : new Sighting(
-                    key.symptom(), best.why(), key.trigger().orElseThrow(), true, best.scenario()));
+                : new Occurrence(
+                    key.symptom(),
+                    best.why(),
+                    key.trigger().orElseThrow(),
+                    true,
+                    List.of(),
+                    best.scenario()));
   }
 
-  private FindingHistory.Entry entry(Sighting example, FindingStatus status, List<Failure> its) {
+  private FindingHistory.Entry entry(Occurrence example, FindingStatus status, List<Failure> its) {
     Predicate<SuiteCase> isOwnReplay =
         one -> matcher.replayedBy(one).equals(Optional.of(example.key()));
     int failedReplays = (int) its.stream().map(Failure::testCase).filter(isOwnReplay).count();
@@ -230,7 +240,7 @@ public final class Triage {
                           entry.where(),
                           entry.cases().orElseThrow(),
                           fingerprint,
-                          finding.key().inWords())));
+                          finding.example().inWords())));
     }
     for (Quarantine entry : report.tracked().quarantine()) {
       if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {
@@ -253,7 +263,7 @@ public final class Triage {
     SuiteCase one = each.testCase();
     return each.last()
         .flatMap(run -> matcher.decisive(one, run))
-        .flatMap(sighting -> summary.find(matcher.fingerprint(matcher.keyOf(one, sighting))))
+        .flatMap(occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(one, occurrence))))
         .map(tracked ->
             matcher
                 .report(one, each.attempts())

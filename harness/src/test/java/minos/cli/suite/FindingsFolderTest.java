@@ -13,14 +13,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.suite.CaseReport;
 import minos.suite.finding.FindingStatus;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
 import minos.suite.triage.SampleNights;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("The folder of findings")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FindingsFolderTest {
-  private static final Sighting UNSYNCED = shrunk(MISSING, "power-loss");
+  private static final Occurrence UNSYNCED = shrunk(MISSING, "power-loss");
 
   @TempDir Path path = Path.of(".");
 
@@ -94,11 +93,7 @@ class FindingsFolderTest {
 
   @Test
   void has_no_path_of_this_machine() throws Exception {
-    night(
-        1,
-        failed(
-            new Sighting(
-                CRASH, "no /users/7 in " + path + "/log", List.of(), false, Optional.empty())));
+    night(1, failed(new Occurrence(CRASH, "no /users/7 in " + path + "/log", List.of())));
 
     assertEquals("no /users/7 in log", folder().read().findings().getFirst().example().why());
   }

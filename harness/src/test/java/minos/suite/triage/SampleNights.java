@@ -18,7 +18,7 @@ import minos.suite.SampleCases;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingSummary;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 
 /** Nights of made-up runs; night 3 tests the commit {@code c3}. */
@@ -32,27 +32,27 @@ public final class SampleNights {
 
   private SampleNights() {}
 
-  public static Sighting seen(Symptom symptom, String... faults) {
-    return new Sighting(
-        symptom, "It had a " + symptom.inWords(), List.of(faults), false, Optional.empty());
+  public static Occurrence seen(Symptom symptom, String... faults) {
+    return new Occurrence(symptom, "It had a " + symptom.inWords(), List.of(faults));
   }
 
   /** Its scenario has failed in 10 of 10 runs. */
-  public static Sighting shrunk(Symptom symptom, String... trigger) {
+  public static Occurrence shrunk(Symptom symptom, String... trigger) {
     minos.run.Test test =
         minos.run.Test.of(
             RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L));
-    return new Sighting(
+    return new Occurrence(
         symptom,
         "wrong",
         List.of(trigger),
         true,
+        List.of(),
         Optional.of(Scenario.of(test, 10, 10, Optional.empty())));
   }
 
-  /** A run with kills; valid if it has no sighting. */
-  public static CaseRunResult run(Sighting... sightings) {
-    return sightings.length == 0
+  /** A run with kills; valid if it has no occurrence. */
+  public static CaseRunResult run(Occurrence... occurrences) {
+    return occurrences.length == 0
         ? SampleCases.attempt(CaseRunResult.Ending.VALID)
         : SampleCases.attempt(CaseRunResult.Ending.INVALID, "wrong")
             .with(
@@ -62,18 +62,18 @@ public final class SampleNights {
                     "1a2b3c4d",
                     Optional.empty(),
                     Optional.empty(),
-                    List.of(sightings)));
+                    List.of(occurrences)));
   }
 
-  public static CaseReport failed(Sighting... sightings) {
-    return SampleCases.report(SampleCases.real("kill", 1), run(sightings));
+  public static CaseReport failed(Occurrence... occurrences) {
+    return SampleCases.report(SampleCases.real("kill", 1), run(occurrences));
   }
 
   public static CaseReport passed(int runs) {
     return repeated(SampleCases.real("kill", 2), runs, run());
   }
 
-  public static CaseReport replays(Sighting finding, int times, CaseRunResult result) {
+  public static CaseReport replays(Occurrence finding, int times, CaseRunResult result) {
     SuiteCase.Replay replay = new SuiteCase.Replay(finding.key().fingerprint(), false);
     return repeated(SampleCases.real("scenario", 1).withReplay(Optional.of(replay)), times, result);
   }

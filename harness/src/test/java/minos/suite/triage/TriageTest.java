@@ -25,7 +25,7 @@ import minos.suite.CaseRunResult;
 import minos.suite.SampleCases;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingMemory;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
@@ -43,8 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A finding over the nights")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TriageTest {
-  private static final Sighting UNSYNCED = shrunk(MISSING, "power-loss");
-  private static final Sighting FORGETS = shrunk(MISSING, "kill");
+  private static final Occurrence UNSYNCED = shrunk(MISSING, "power-loss");
+  private static final Occurrence FORGETS = shrunk(MISSING, "kill");
 
   private final List<Quarantine> quarantine = new ArrayList<>();
   private FindingMemory memory = FindingMemory.EMPTY;
@@ -67,7 +67,7 @@ class TriageTest {
         .collect(Collectors.joining("; "));
   }
 
-  private void accept(Sighting finding) {
+  private void accept(Occurrence finding) {
     accept(new Quarantine.OneFinding(finding.key().fingerprint(), Optional.empty()));
   }
 
@@ -170,6 +170,27 @@ class TriageTest {
   }
 
   @Test
+  void has_the_other_triggers_that_shrinking_saw_only_while_its_scenario_fails() {
+    Occurrence stale =
+        new Occurrence(MISSING, "", List.of("network"), true, List.of("kill"), FORGETS.scenario());
+    night(failed(stale));
+
+    assertEquals("known missing write after network faults", night(failed(seen(MISSING, "kill"))));
+    assertEquals(
+        "new missing write, trigger unknown; gone missing write after network faults",
+        night(replays(stale, 4, run()), failed(seen(MISSING, "kill"))));
+  }
+
+  @Test
+  void may_have_been_fixed_while_a_weaker_one_failed_its_scenario() {
+    night(failed(UNSYNCED));
+    night(replays(UNSYNCED, 1, run(seen(MISSING, "power-loss"))), failed(FORGETS));
+    night(replays(UNSYNCED, 4, run()));
+
+    assertEquals("fixed in c1..c3", first().commits());
+  }
+
+  @Test
   void is_not_covered_by_the_description_of_another_store() {
     accept(new Quarantine.OneFinding(UNSYNCED.key().fingerprint(), Optional.of("other")));
     night(failed(UNSYNCED));
@@ -199,7 +220,7 @@ class TriageTest {
 
   @Test
   void that_is_shrunk_a_night_later_keeps_its_history_but_not_its_quarantine() {
-    Sighting raw = seen(MISSING, "pause", "power-loss");
+    Occurrence raw = seen(MISSING, "pause", "power-loss");
     night(failed(raw));
     accept(raw);
 

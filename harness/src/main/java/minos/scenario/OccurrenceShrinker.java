@@ -1,5 +1,6 @@
 package minos.scenario;
 
+import java.util.List;
 import java.util.Optional;
 import minos.cluster.SystemUnderTest;
 import minos.execution.TemporaryResultsFolder;
@@ -12,17 +13,17 @@ import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.RealTrials;
 import minos.shrink.ShrinkDeadline;
-import minos.suite.finding.Sighting;
+import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 
 /** Shrinks a failed run of a suite, silently, to find its trigger and its regression test. */
-public record SightingShrinker(
+public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
 
   /**
-   * Returns the sighting with a scenario; that is the whole run if nothing smaller fails in time.
+   * Returns the occurrence with a scenario; that is the whole run if nothing smaller fails in time.
    */
-  public Sighting shrink(Sighting seen) throws FileAccessException {
+  public Occurrence shrink(Occurrence seen) throws FileAccessException {
     if (deadline.isOver()) {
       return whole(seen);
     }
@@ -38,19 +39,19 @@ public record SightingShrinker(
       RecordedFailure.Shrunk shrunk =
           RecordedFailure.of(recorded, wanted.get(), workload, system)
               .shrink(true, files, deadline, RealTrials.Listener.NONE);
-      // If it does not fail again, the runs with fewer faults may have passed by luck.
+
       return shrunk
           .scenario(Optional.of(wanted.get().symptomClass().fingerprint()))
-          .map(it -> shrunkTo(it, shrunk.isMinimal() && it.failed() > 0, seen))
+          .map(it -> shrunkTo(it, shrunk, seen))
           .orElseGet(() -> whole(seen));
     }
   }
 
-  private boolean shows(Finding finding, Sighting seen) {
+  private boolean shows(Finding finding, Occurrence seen) {
     return Symptom.of(finding, seen.symptom().store(), workload.name()).equals(seen.symptom());
   }
 
-  private Sighting whole(Sighting seen) {
+  private Occurrence whole(Occurrence seen) {
     Test test = recorded.testAsFarAsRun();
     Optional<FaultScript> faults = RecordedFailure.schedule(recorded, system).script(false);
     Test scripted =
@@ -59,8 +60,16 @@ public record SightingShrinker(
     return seen.with(Optional.of(Scenario.of(scripted, 0, 0, Optional.empty())));
   }
 
-  private static Sighting shrunkTo(Scenario scenario, boolean isMinimal, Sighting seen) {
-    return new Sighting(
-        seen.symptom(), seen.why(), scenario.faultGroups(), isMinimal, Optional.of(scenario));
+  private static Occurrence shrunkTo(
+      Scenario scenario, RecordedFailure.Shrunk shrunk, Occurrence seen) {
+    // If it does not fail again, the runs with fewer faults may have passed by luck.
+    boolean isMinimal = shrunk.isMinimal() && scenario.failed() > 0;
+    return new Occurrence(
+        seen.symptom(),
+        seen.why(),
+        scenario.faultGroups(),
+        isMinimal,
+        isMinimal ? shrunk.otherTriggers() : List.of(),
+        Optional.of(scenario));
   }
 }

@@ -2,6 +2,8 @@ package minos.suite.finding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.fault.FaultGroups;
 import minos.results.Scenario;
 
@@ -11,13 +13,37 @@ import minos.results.Scenario;
  * @param why a sentence, which may quote a server
  * @param faults the groups of the faults before it, or of those that shrinking has left
  * @param isMinimal whether it did not show with fewer or weaker groups
+ * @param alsoAfter other groups, each of which made its scenario fail when it was shrunk
  */
-public record Sighting(
+public record Occurrence(
     Symptom symptom,
     String why,
     List<String> faults,
     boolean isMinimal,
+    List<String> alsoAfter,
     Optional<Scenario> scenario) {
+
+  /** Creates one that was not shrunk. */
+  public Occurrence(Symptom symptom, String why, List<String> faults) {
+    this(symptom, why, faults, false, List.of(), Optional.empty());
+  }
+
+  /** Each set of groups that is known to show it. */
+  public List<List<String>> triggers() {
+    return Stream.concat(key().trigger().stream(), alsoAfter.stream().map(List::of)).toList();
+  }
+
+  /** Such as {@code missing write after network faults, or kill}. */
+  public String inWords() {
+    return key().inWords()
+        + alsoAfter.stream()
+            .map(it -> ", or " + FaultGroups.inWords(it))
+            .collect(Collectors.joining());
+  }
+
+  public Occurrence withWhy(String other) {
+    return new Occurrence(symptom, other, faults, isMinimal, alsoAfter, scenario);
+  }
 
   public FindingKey key() {
     return new FindingKey(
@@ -33,18 +59,12 @@ public record Sighting(
         .toList();
   }
 
-  /** Whether a finding with a known trigger can be the cause. */
-  public boolean fits(FindingKey key) {
-    return key.symptom().equals(symptom)
-        && key.trigger().filter(possibleCauses()::containsAll).isPresent();
-  }
-
   /** How often its scenario failed when it was shrunk. */
   public FailureRate scenarioRate() {
     return scenario.map(it -> new FailureRate(it.failed(), it.runs())).orElse(FailureRate.NONE);
   }
 
-  public Sighting with(Optional<Scenario> other) {
-    return new Sighting(symptom, why, faults, isMinimal, other);
+  public Occurrence with(Optional<Scenario> other) {
+    return new Occurrence(symptom, why, faults, isMinimal, alsoAfter, other);
   }
 }
