@@ -127,7 +127,10 @@ final class SuiteShrinker {
     Occurrence shrunk =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), end)
             .shrink(candidate.occurrence());
-    return shrunk.with(shrunk.scenario().map(it -> portable(it, one, run.system().secrets())));
+    // With the trigger of another finding, it was probably that one which failed.
+    return shrunk
+        .withoutOtherTriggers(group -> rules.matcher().isKnownTrigger(shrunk.symptom(), group))
+        .with(shrunk.scenario().map(it -> portable(it, one, run.system().secrets())));
   }
 
   /** Without absolute paths, and without the defaults of variables, which a fix may change. */

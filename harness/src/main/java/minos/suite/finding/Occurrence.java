@@ -2,6 +2,7 @@ package minos.suite.finding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.fault.FaultGroups;
@@ -39,6 +40,16 @@ public record Occurrence(
         + alsoAfter.stream()
             .map(it -> ", or " + FaultGroups.inWords(it))
             .collect(Collectors.joining());
+  }
+
+  public Occurrence withoutOtherTriggers(Predicate<String> unwanted) {
+    return new Occurrence(
+        symptom,
+        why,
+        faults,
+        isMinimal,
+        alsoAfter.stream().filter(unwanted.negate()).toList(),
+        scenario);
   }
 
   public Occurrence withWhy(String other) {

@@ -39,7 +39,7 @@ public final class HtmlSummary {
       h1 { font-size: 1.5rem; margin: 0; } h2 { font-size: 1.2rem; margin: 2rem 0 .5rem; }
       h3 { font-size: 1rem; margin: 0; } p { margin: .5rem 0; } a { color: var(--link); }
       .soft { color: var(--soft); } .bad { color: var(--bad); } .doubt { color: var(--doubt); }
-      .good { color: var(--good); }
+      .good { color: var(--good); } .nights { color: var(--bad); letter-spacing: 2px; }
       section { background: var(--box); border-left: 4px solid var(--line); border-radius: 4px;
         padding: .75rem 1rem; margin: .75rem 0; }
       section.bad { border-color: var(--bad); color: inherit; }
@@ -121,7 +121,7 @@ public final class HtmlSummary {
         "<section class=\"%s\">\n<h3><span class=\"%s\">%s</span> · %s</h3>\n",
         colour, colour, each.status().label(), words.title(report));
     add(
-        "<p><code title=\"failure rate by night, the latest last\">%s</code> %s, %s <code class=\"soft\">%s</code></p>\n",
+        "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s, %s <code class=\"soft\">%s</code></p>\n",
         words.picture(), words.rate(), words.commits(), "[" + each.fingerprint() + "]");
     each.quarantine().ifPresent(how -> add("<p class=\"soft\">%s</p>\n", how));
     words

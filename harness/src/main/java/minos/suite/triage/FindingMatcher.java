@@ -21,6 +21,7 @@ import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingKey;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
+import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
 /**
@@ -134,6 +135,12 @@ public final class FindingMatcher {
         .filter(key -> isStillThere(key) || isConfirmed(key))
         .max(likelihood)
         .orElse(occurrence.key());
+  }
+
+  public boolean isKnownTrigger(Symptom symptom, String group) {
+    return fingerprints.keySet().stream()
+        .anyMatch(
+            key -> isStillThere(key) && canCause(key, new Occurrence(symptom, "", List.of(group))));
   }
 
   boolean canCause(FindingKey key, Occurrence occurrence) {
