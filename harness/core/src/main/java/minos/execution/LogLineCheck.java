@@ -2,9 +2,13 @@ package minos.execution;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -31,6 +35,10 @@ import minos.text.KeywordFilter;
  */
 record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   private static final String NAME = LogLines.CHECK;
+  private static final int FINDINGS_MAX = 10;
+
+  /** Signatures are too slow for the millions of lines that may match. */
+  private static final int COMPARED_MAX = 100_000;
 
   Outcome extend(Outcome outcome, NodeLogs logs) throws FileAccessException {
     List<Pattern> all =
@@ -40,29 +48,54 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     }
     var wanted = new NodeLogs.Selection(KeywordFilter.before(all), decisiveLines());
     List<NodeLogs.Line> lines = logs.wholeLogs(wanted).stream().flatMap(List::stream).toList();
-    return outcome
-        .with(RunCheck.LOG_LINES, check(lines))
-        .map(
-            RunCheck.LOG_LINES,
-            finding -> {
-              NodeLogs.Line line = firstForbidden(lines).orElseThrow();
-              return finding.with(
-                  Signature.of(line.text(), List.of()),
-                  Finding.Evidence.at(line.node(), OptionalLong.of(Math.max(0, line.nanos())), ""));
-            });
+    List<Finding> findings = findings(lines);
+    return findings.isEmpty()
+        ? outcome.with(RunCheck.LOG_LINES, check(lines))
+        : outcome.checkedBy(RunCheck.LOG_LINES).withFindings(findings);
+  }
+
+  /**
+   * One for each different forbidden line, so that a known one hides no other; the earliest first.
+   */
+  List<Finding> findings(List<NodeLogs.Line> lines) {
+    Map<Signature, NodeLogs.Line> first = new LinkedHashMap<>();
+    lines.stream()
+        .filter(this::isForbidden)
+        .sorted(Comparator.comparingLong(NodeLogs.Line::nanos))
+        .forEach(line -> first.putIfAbsent(signature(line), line));
+    return first.values().stream()
+        .limit(FINDINGS_MAX)
+        .map(line ->
+            Finding.of(RunCheck.LOG_LINES, true, check(List.of(line)).reasons())
+                .with(
+                    signature(line),
+                    Finding.Evidence.at(
+                        line.node(), OptionalLong.of(Math.max(0, line.nanos())), "")))
+        .toList();
+  }
+
+  private static Signature signature(NodeLogs.Line line) {
+    return Signature.of(line.text(), List.of());
   }
 
   /** Keeps only the lines that may change the verdict, since millions may match. */
   private Predicate<NodeLogs.Line> decisiveLines() {
     List<Pattern> missing = new ArrayList<>(rules.required());
     AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
+    Set<Signature> seen = new HashSet<>();
+    AtomicLong compared = new AtomicLong();
     return line -> {
       boolean isRequired = missing.removeIf(pattern -> has(line, pattern));
       boolean isEarliest = line.nanos() < earliest.get() && isForbidden(line);
       if (isEarliest) {
         earliest.set(line.nanos());
       }
-      return isRequired || isEarliest;
+      boolean isDifferent =
+          seen.size() < FINDINGS_MAX
+              && compared.incrementAndGet() <= COMPARED_MAX
+              && isForbidden(line)
+              && seen.add(signature(line));
+      return isRequired || isEarliest || isDifferent;
     };
   }
 
