@@ -90,6 +90,12 @@ final class ClusterStart {
         perform(step, node);
       }
     }
+    // The first call loads libraries and asks for reflection, which would take seconds from the
+    // load.
+    if (store.clients().calls().values().stream()
+        .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc)) {
+      roles.nodes(NodeRole::servesClients).stream().limit(1).forEach(probe::sendAnyRequest);
+    }
   }
 
   private Duration headStart(String node) {

@@ -23,13 +23,15 @@ public final class GrpcClient implements AutoCloseable {
 
   /**
    * @param definition empty to ask the server's reflection
+   * @param changes whether it may change something; then even a stream must end with {@code OK}
    */
   public record Call(
       String server,
       String method,
       Optional<GrpcMethod> definition,
       Map<String, String> headers,
-      String body) {}
+      String body,
+      boolean changes) {}
 
   /**
    * @param json empty after an error, and for a stream without a message
@@ -68,8 +70,10 @@ public final class GrpcClient implements AutoCloseable {
       throws IOException {
     if (!connection.connect(patience)) {
       throw new ConnectException(
-          "no gRPC connection %s TLS to %s"
-              .formatted(tls.isPresent() ? "with" : "without", call.server()));
+          "no gRPC connection to %s, %s"
+              .formatted(
+                  call.server(),
+                  tls.isPresent() ? "with the certificates in 'tls'" : "without TLS"));
     }
     GrpcMethod method;
     byte[] request;
@@ -86,7 +90,7 @@ public final class GrpcClient implements AutoCloseable {
         method,
         connection.call(
             call.method(),
-            method.type(),
+            call.changes() || !method.returnsStream(),
             GrpcConnection.metadata(call.headers()),
             request,
             patience));
@@ -112,7 +116,7 @@ public final class GrpcClient implements AutoCloseable {
           status.getCode()
               + (status.getDescription() == null ? "" : ": " + status.getDescription()));
     }
-    if (reply.message().isEmpty() && method.type().serverSendsOneMessage()) {
+    if (reply.message().isEmpty() && !method.returnsStream()) {
       throw new IOException("the server sent OK without a message");
     }
     try {

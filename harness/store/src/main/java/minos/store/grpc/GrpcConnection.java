@@ -18,6 +18,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -89,34 +90,29 @@ final class GrpcConnection {
   }
 
   /**
+   * @param awaitsStatus whether to wait for the end of the call; otherwise its first message ends
+   *     it
    * @throws IOException if the server has not answered; it may have got the call
    */
   Reply call(
-      String method,
-      MethodDescriptor.MethodType type,
-      Metadata metadata,
-      byte[] request,
-      Duration patience)
+      String method, boolean awaitsStatus, Metadata metadata, byte[] request, Duration patience)
       throws IOException {
-    Receiver receiver = new Receiver(!type.serverSendsOneMessage());
+    Receiver receiver = new Receiver(awaitsStatus);
     ClientCall<byte[], byte[]> call =
         channel.newCall(
             MethodDescriptor.newBuilder(BYTES, BYTES)
                 .setFullMethodName(method)
-                .setType(type)
+                .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .build(),
             CallOptions.DEFAULT
                 .withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS)
                 .withStreamTracerFactory(receiver.tracer()));
     call.start(receiver, metadata);
-    call.request(2);
+    call.request(Integer.MAX_VALUE);
     call.sendMessage(request);
-    // Some servers end a stream in both directions as soon as the client's ends.
-    if (type.clientSendsOneMessage()) {
-      call.halfClose();
-    }
+    call.halfClose();
     Reply reply = receiver.reply.join();
-    if (!type.serverSendsOneMessage()) {
+    if (!awaitsStatus) {
       call.cancel("only the first message counts", null);
     }
     if (reply.status().isOk() || receiver.hasTrailers) {
@@ -125,7 +121,11 @@ final class GrpcConnection {
     throw switch (reply.status().getCode()) {
       case DEADLINE_EXCEEDED -> new SocketTimeoutException();
       case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
-      default -> new IOException("the call broke off: " + reply.status().getDescription());
+      default ->
+          new IOException(
+              "the call broke off: "
+                  + Objects.requireNonNullElse(
+                      reply.status().getDescription(), "the connection was closed"));
     };
   }
 
@@ -157,7 +157,7 @@ final class GrpcConnection {
 
   private static final class Receiver extends ClientCall.Listener<byte[]> {
     private final CompletableFuture<Reply> reply = new CompletableFuture<>();
-    private final boolean isStream;
+    private final boolean awaitsStatus;
     private Optional<ByteString> first = Optional.empty();
 
     /**
@@ -166,8 +166,8 @@ final class GrpcConnection {
      */
     private volatile boolean hasTrailers;
 
-    Receiver(boolean isStream) {
-      this.isStream = isStream;
+    Receiver(boolean awaitsStatus) {
+      this.awaitsStatus = awaitsStatus;
     }
 
     ClientStreamTracer.Factory tracer() {
@@ -188,7 +188,7 @@ final class GrpcConnection {
     @Override
     public void onMessage(byte[] message) {
       first = first.or(() -> Optional.of(ByteString.copyFrom(message)));
-      if (isStream) {
+      if (!awaitsStatus) {
         reply.complete(new Reply(Status.OK, first));
       }
     }

@@ -6,7 +6,6 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
-import io.grpc.MethodDescriptor;
 import java.util.List;
 
 /** A method of a service, which converts its messages from and to protobuf's JSON. */
@@ -47,13 +46,8 @@ public final class GrpcMethod {
         .toList();
   }
 
-  MethodDescriptor.MethodType type() {
-    if (!method.isServerStreaming()) {
-      return MethodDescriptor.MethodType.UNARY;
-    }
-    return method.isClientStreaming()
-        ? MethodDescriptor.MethodType.BIDI_STREAMING
-        : MethodDescriptor.MethodType.SERVER_STREAMING;
+  boolean returnsStream() {
+    return method.isServerStreaming();
   }
 
   /**

@@ -3,7 +3,6 @@ package minos.store.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.UnknownFieldSet;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
@@ -72,7 +71,7 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
       GrpcConnection.Reply reply =
           server.call(
               "grpc.reflection." + version + ".ServerReflection/ServerReflectionInfo",
-              MethodDescriptor.MethodType.SERVER_STREAMING,
+              false,
               GrpcConnection.metadata(headers),
               request,
               patience);

@@ -116,7 +116,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         script.isPresent()
             ? new RequestTemplate.Command(
                 List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
-            : request(part, known);
+            : request(part, known, true);
     return new RequestDescription(
         request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
   }
@@ -131,7 +131,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         "http", GRPC, "headers", "body", "command", "ok", "fail", "absent", "value");
     return Optional.of(
         new RequestDescription(
-            request(part, known),
+            request(part, known, changes),
             changes,
             returnsValue,
             conditions(part, "ok"),
@@ -140,9 +140,9 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
             place(part, known)));
   }
 
-  private RequestTemplate request(YamlFields part, List<String> known) {
+  private RequestTemplate request(YamlFields part, List<String> known, boolean changes) {
     if (part.has(GRPC)) {
-      return grpc(part, known);
+      return grpc(part, known, changes);
     }
     Optional<String> command = part.text("command");
     Optional<String> http = part.text("http");
@@ -164,7 +164,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         words[0], url, Placeholders.template(part, "body", known), headers(part));
   }
 
-  private RequestTemplate grpc(YamlFields part, List<String> known) {
+  private RequestTemplate grpc(YamlFields part, List<String> known, boolean changes) {
     if (part.has("http") || part.has("command")) {
       throw part.error(GRPC, "cannot be combined with 'http' or 'command'; keep one");
     }
@@ -184,7 +184,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         call.group(2),
         definition,
         Placeholders.template(part, "body", known),
-        headers(part));
+        headers(part),
+        changes);
   }
 
   private static Map<String, String> headers(YamlFields part) {

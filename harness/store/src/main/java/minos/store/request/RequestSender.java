@@ -169,7 +169,8 @@ public final class RequestSender implements AutoCloseable {
                       call.method(),
                       call.definition(),
                       withRequestId(call.headers(), places),
-                      body.orElse("{}")),
+                      body.orElse("{}"),
+                      call.changes()),
                   patience);
       return new RequestResult.Answer(response.status(), response.json(), response.error());
     } catch (IOException | IllegalArgumentException e) {

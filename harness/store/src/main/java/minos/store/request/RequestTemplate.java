@@ -99,7 +99,8 @@ public sealed interface RequestTemplate {
       String method,
       Optional<GrpcMethod> definition,
       Optional<TextTemplate> body,
-      Map<String, String> headers)
+      Map<String, String> headers,
+      boolean changes)
       implements RequestTemplate {
     @Override
     public List<TextTemplate> destination() {

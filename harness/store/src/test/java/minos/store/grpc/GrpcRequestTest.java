@@ -134,7 +134,7 @@ class GrpcRequestTest {
       server.shutdownNow();
       return;
     }
-    if (how.equals("OK") || how.equals("go-on")) {
+    if (List.of("OK", "go-on", "ABORTED").contains(how)) {
       call.sendHeaders(new Metadata());
       call.sendMessage(answer);
     }
@@ -173,7 +173,7 @@ class GrpcRequestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"proto: kv.proto, Echo, OK", "proto: ., Watch, go-on", "'', Echo, OK"})
+  @CsvSource({"proto: kv.proto, Echo, OK", "proto: ., Watch, OK", "'', Echo, OK"})
   void has_its_messages_in_JSON_with_default_values(String proto, String method, String then) {
     String body =
         """
@@ -207,6 +207,23 @@ class GrpcRequestTest {
                 "headers: 'then: %s', fail: %s, body: '{\"not_leader\": true}'"
                     .formatted(then, fail))));
     assertEquals(1, calls.get());
+  }
+
+  @Test
+  void takes_the_first_message_of_a_stream_but_waits_for_the_status_of_a_change()
+      throws IOException {
+    GrpcClient.Call read =
+        new GrpcClient.Call(
+            "127.0.0.1:" + server.getPort(),
+            "kv.v1.KV/Watch",
+            Optional.empty(),
+            Map.of("then", "go-on"),
+            "{\"value\": 7}",
+            false);
+    try (GrpcClient client = new GrpcClient(Optional.empty())) {
+      assertTrue(client.send(read, Duration.ofSeconds(30)).json().contains("\"7\""));
+    }
+    assertEquals(Op.Type.INFO, outcome(parse("proto: .", "Watch", "headers: 'then: ABORTED'")));
   }
 
   @Test

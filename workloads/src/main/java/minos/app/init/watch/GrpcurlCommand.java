@@ -51,7 +51,7 @@ record GrpcurlCommand(
     }
     if (!options.containsKey("-plaintext")) {
       throw new IllegalArgumentException(
-          "init needs -plaintext; for a store with TLS, add 'tls' to the description afterwards");
+          "init needs -plaintext; start the store without TLS, or write the description with 'tls' yourself");
     }
     String method = call.group(2) + "/" + call.group(3);
     List<String> protos = protos(all.apply("-proto"), all.apply("-import-path"), project);
@@ -91,6 +91,7 @@ record GrpcurlCommand(
                 arguments.value();
             case "-plaintext", "-emit-defaults", "-v", "-vv" ->
                 parts.length == 2 ? arguments.value() : "";
+            case "-cacert", "-cert", "-key" -> arguments.value(); // refused below, with the remedy
             default -> throw ToolArguments.unknown(name);
           };
       options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
@@ -146,7 +147,8 @@ record GrpcurlCommand(
         method,
         definition,
         Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
-        ExampleRequest.byName(headers));
+        ExampleRequest.byName(headers),
+        false);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package minos.app.init.watch;
 
+import static minos.app.init.project.DescriptionText.OPEN;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ final class RequestProbe {
 
   private static final String BEFORE_ID = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
   private static final Pattern CLIENT_ID =
-      Pattern.compile("(?i)((?:client|clerk|session)[-_]?id" + BEFORE_ID);
+      Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + BEFORE_ID);
   private static final Pattern REQUEST_ID =
       Pattern.compile(
           "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
@@ -107,6 +109,12 @@ final class RequestProbe {
     new AnswerRules(read, text).describeRead(reads, known, absent, unknown);
     text.line("write:");
     new AnswerRules(write, text).describeWrite(written, refusedWrites);
+    if (write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*")) {
+      text.line(
+          "  # "
+              + OPEN
+              + "may numbers arrive out of order? If the store drops lower ones, put {request-id} in the place of the client's name");
+    }
   }
 
   /**
