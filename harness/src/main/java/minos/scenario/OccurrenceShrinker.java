@@ -53,7 +53,8 @@ public record OccurrenceShrinker(
 
   private Occurrence whole(Occurrence seen) {
     Test test = recorded.testAsFarAsRun();
-    Optional<FaultScript> faults = RecordedFailure.schedule(recorded, system).script(false);
+    Optional<FaultScript> faults =
+        RecordedFailure.schedule(recorded, system).script(false).map(FaultScript::withoutConflicts);
     Test scripted =
         test.with(test.faults().scripted(faults))
             .checkingNodes(seen.symptom().kind() == Finding.Kind.CRASH);

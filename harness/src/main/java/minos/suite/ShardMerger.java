@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Merges the reports of shards into one. */
 public final class ShardMerger {
@@ -27,6 +28,12 @@ public final class ShardMerger {
       if (!part.request().digest().equals(one.request().digest()) || shard(part).count() != count) {
         throw new IllegalArgumentException(
             "%s and %s are not shards of the same suite; run all shards with the same file and options"
+                .formatted(named(one), named(part)));
+      }
+      if (Stream.of(one, part).flatMap(it -> it.tracked().commit().stream()).distinct().count()
+          > 1) {
+        throw new IllegalArgumentException(
+            "%s and %s have tested different commits; run all shards on the same one"
                 .formatted(named(one), named(part)));
       }
       if (byIndex.put(shard(part).index(), part) != null) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replaces the store in a suite's file with the one on the command line.
@@ -43,7 +44,10 @@ public record StoreOverride(
       return Optional.empty();
     }
     Map<String, String> chosen = new LinkedHashMap<>(one.options());
-    if (options.containsKey(SuiteCase.SYSTEM)) {
+    boolean isSameStore =
+        Stream.of(SuiteCase.SYSTEM, SuiteCase.PROGRAM)
+            .allMatch(name -> one.option(name).equals(options.getOrDefault(name, "")));
+    if (options.containsKey(SuiteCase.SYSTEM) && !isSameStore) {
       OF_ANOTHER_STORE.forEach(chosen::remove);
     }
     if (!worlds.contains(one.option(SuiteCase.WORLD))) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -155,5 +156,19 @@ class StoreOverrideTest {
   private static SuiteCase only(SuitePlan plan) {
     assertEquals(1, plan.cases().size());
     return plan.cases().getFirst();
+  }
+
+  @Test
+  void keeps_the_variables_of_a_case_if_it_names_the_same_store() {
+    SuiteCase one = kill("sim", 1).withVariables(Map.of("cache", "1"));
+    Function<String, Map<String, String>> variablesWith =
+        system ->
+            new StoreOverride(Map.of("system", system), List.of("sim"), Optional.empty())
+                .applyTo(one)
+                .orElseThrow()
+                .variables();
+
+    assertEquals(one.variables(), variablesWith.apply("raft-kv"));
+    assertEquals(Map.of(), variablesWith.apply("etcd"));
   }
 }

@@ -51,7 +51,10 @@ public final class RepeatCommandBuilder {
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
     return test.clients().ops().isPresent()
             || losesMessages
-            || test.faults().script().filter(FaultScript::isScenario).isPresent()
+            || test.faults()
+                .script()
+                .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK))
+                .isPresent()
         ? MinosCommandName.get() + " replay " + ShellText.word(folder)
         : of(test, failFast, limits);
   }

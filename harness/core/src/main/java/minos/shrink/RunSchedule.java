@@ -58,8 +58,6 @@ public record RunSchedule(
   /** Time for pending operations to end, after everything else. */
   private static final long REST_NANOS = 5_000_000_000L;
 
-  private static final String SOURCE = "shrunk";
-
   /**
    * Compares the numbers of operations first, then those of faults, lost messages, nodes and
    * clients.
@@ -189,7 +187,7 @@ public record RunSchedule(
         ? Optional.empty()
         : Optional.of(
             new FaultScript(
-                SOURCE,
+                FaultScript.SHRUNK,
                 faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::begin)).toList(),
                 repeats));
   }

@@ -163,10 +163,15 @@ record ReplayCases(
   private Map<String, String> variables(
       TrackedFinding finding, Deployment recorded, SuiteCase pattern) throws BadArguments {
     Map<String, String> common = new HashMap<>(pattern.variables());
-    common.keySet().removeAll(options.described(pattern).varied().keySet());
+    Map<String, List<String>> varied = options.described(pattern).varied();
+    common.keySet().removeAll(varied.keySet());
     casesOf(finding).forEach(one -> common.entrySet().retainAll(one.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(options.system(pattern).variables().keySet());
+    // To stop offering a setting is a fix, too.
+    varied.forEach((name, offered) ->
+        values.computeIfPresent(
+            name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
     values.putAll(common);
     return values;
   }

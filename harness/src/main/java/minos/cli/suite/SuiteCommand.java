@@ -259,9 +259,10 @@ public final class SuiteCommand implements Callable<Integer> {
     results.prepare(console);
     Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(baseline(baseline));
+    Optional<String> commit = CurrentCommit.of(loaded.plan());
     Optional<SuiteFolder> earlier =
         resume
-            ? SuiteFolder.unfinished(results.folder(), request, Optional.ofNullable(budget))
+            ? SuiteFolder.unfinished(results.folder(), request, commit, Optional.ofNullable(budget))
             : Optional.empty();
     FindingsFolder remembered = findings.folder(results.folder(), plan.suite());
     FindingMemory memory = remembered.read();
@@ -284,7 +285,7 @@ public final class SuiteCommand implements Callable<Integer> {
                 : beginning(request, now))
             .with(
                 cases.stream().map(one -> CaseReport.notRun(one, "not started yet")).toList(),
-                FindingSummary.of(CurrentCommit.of(loaded.plan()), loaded.quarantine()));
+                FindingSummary.of(commit, loaded.quarantine()));
     CaseRunFactory runs =
         new CaseRunFactory(
             options,

@@ -39,18 +39,19 @@ record SuiteFolder(RunFolder folder) {
   }
 
   /**
-   * The newest suite with the same cases and shard, if it is unfinished.
+   * The newest suite with the same cases, shard and commit, if it is unfinished.
    *
    * @param budget the new budget; a suite that ran out of its budget can continue with a larger one
    */
   static Optional<SuiteFolder> unfinished(
-      Path results, SuiteReport.Request asked, Optional<Duration> budget)
+      Path results, SuiteReport.Request asked, Optional<String> commit, Optional<Duration> budget)
       throws FileAccessException {
     for (SuiteFolder each : all(results, asked.suite()).reversed()) {
       Optional<SuiteReport> report = each.readIfPossible();
       if (report.isPresent()
           && report.get().request().digest().equals(asked.digest())
-          && report.get().request().shard().equals(asked.shard())) {
+          && report.get().request().shard().equals(asked.shard())
+          && report.get().tracked().commit().or(() -> commit).equals(commit)) {
         return !report.get().complete() || hasMoreTime(report.get(), budget)
             ? Optional.of(each)
             : Optional.empty();

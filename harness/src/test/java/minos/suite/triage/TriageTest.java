@@ -10,6 +10,7 @@ import static minos.suite.triage.SampleNights.seen;
 import static minos.suite.triage.SampleNights.shrunk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
@@ -23,6 +24,7 @@ import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SampleCases;
+import minos.suite.ShardMerger;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
@@ -266,5 +268,15 @@ class TriageTest {
     assertFalse(issue.replaceAll("(?s)````text.*?````", "").contains("@all"), issue);
     assertFalse(HtmlSummary.of(last, "").contains("<img"));
     assertTrue(MarkdownSummary.of(last).contains("````crash: ``` @all <img src=x> \\|````"));
+  }
+
+  @Test
+  void gets_no_range_from_shards_of_different_commits() {
+    List<SuiteReport> shards =
+        List.of(SampleNights.report(1, List.of()), SampleNights.report(2, List.of()));
+
+    Exception refusal =
+        assertThrows(IllegalArgumentException.class, () -> ShardMerger.merge(shards));
+    assertTrue(refusal.toString().contains("different commits"), refusal::toString);
   }
 }

@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,9 @@ import minos.fault.target.ExplicitTargetNodes;
  * @param repeats whether the faults begin again after the last one, for as long as the load lasts
  */
 public record FaultScript(String source, List<Entry> entries, boolean repeats) {
+  /** The source of one that shrinking has made, which is in no file of its own. */
+  public static final String SHRUNK = "shrunk";
+
   private static final String LEADER = "leader";
 
   /**
@@ -190,6 +194,23 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    */
   public Optional<String> conflict() {
     return FaultScriptConflicts.first(inOrder());
+  }
+
+  /**
+   * A copy without the faults that conflict with earlier ones. A recorded run has such faults if a
+   * server could not restart: its kill never ended, and the next one hit the same nodes.
+   */
+  public FaultScript withoutConflicts() {
+    List<Entry> kept = new ArrayList<>();
+    for (Entry next : inOrder()) {
+      kept.add(next);
+      if (FaultScriptConflicts.first(
+              kept.stream().filter(it -> it.equals(next) || it.isOpenAt(next.begin())).toList())
+          .isPresent()) {
+        kept.removeLast();
+      }
+    }
+    return new FaultScript(source, kept, repeats);
   }
 
   /** How long a run with recorded faults lasts: the usual time, or more if they need more. */

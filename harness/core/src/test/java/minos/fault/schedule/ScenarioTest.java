@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import minos.cluster.StoreEvent;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
@@ -125,5 +127,18 @@ class ScenarioTest {
             from * SECOND,
             OptionalLong.of(to * SECOND))
         .ledBy(Optional.of(leader));
+  }
+
+  @Test
+  void of_a_server_that_cannot_restart_has_only_its_first_kill() {
+    List<FaultScript.Entry> kills =
+        Stream.of("n1", "n2", "n1")
+            .map(node ->
+                new FaultScript.Entry(
+                    Fault.on(BuiltInFaultType.KILL, List.of(node)), 1, OptionalLong.empty()))
+            .toList();
+
+    assertEquals(
+        kills.subList(0, 2), new FaultScript("recorded", kills).withoutConflicts().entries());
   }
 }
