@@ -49,13 +49,24 @@ final class PlaceholderFinder {
    * @param renames whether names such as a, b and c may become {@code {id}}
    */
   List<String> generalize(List<String> seen, boolean renames) {
-    List<String> texts = seen.stream().map(this::withLoopback).toList();
+    List<String> plain = seen.stream().map(this::withLoopback).toList();
+    Optional<String> earlier = member;
+    List<String> texts = plain;
     for (String separator : List.of(",", ";", " ")) {
       for (String group : List.of(Placeholders.MEMBERS, Placeholders.OTHERS)) {
         texts = withList(texts, separator, group);
       }
     }
-    List<String> all = texts;
+    List<String> forms = forms(texts, renames);
+    // A server that keeps its name A would not find itself in a list of n1, n2 and n3.
+    if (forms.size() > 1 && !member.equals(earlier) && member.orElse("").contains("{id}")) {
+      member = earlier;
+      return forms(plain, renames);
+    }
+    return forms;
+  }
+
+  private List<String> forms(List<String> all, boolean renames) {
     List<Integer> servers = IntStream.range(0, all.size()).boxed().toList();
     List<String> each =
         servers.stream()
