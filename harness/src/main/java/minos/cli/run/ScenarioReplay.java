@@ -40,7 +40,9 @@ record ScenarioReplay(Console console, Scenario scenario) {
   int run(RunRequest first, Optional<Integer> times) throws FileAccessException, ClusterFailed {
     int count = times.orElseGet(this::needed);
     scenario.about().forEach(line -> console.say("  " + Paint.harmless(line)));
-    RepeatedRuns runs = new RepeatedRuns(first, count, 1, RunListener.NONE);
+    // One hiccup of the machine in forty runs must not make git bisect skip a commit.
+    int spare = times.isEmpty() ? count / 4 : 0;
+    RepeatedRuns runs = new RepeatedRuns(first, count + spare, 1, RunListener.NONE);
     ConsoleTestRun.onInterrupt(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
@@ -54,7 +56,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
           "%3d of %d  %-16s %s"
               .formatted(
                   verdicts.size() + 1,
-                  count,
+                  Math.max(count, verdicts.size() + 1),
                   result.report().map(VerdictLine::verdict).orElse("valid"),
                   Durations.readable(result.nanos())));
       // One report of each kind is enough.
@@ -71,13 +73,21 @@ record ScenarioReplay(Console console, Scenario scenario) {
           .filter(found -> !found.isEmpty())
           .ifPresent(failures::add);
       notTested.add(result.attempt().notTested());
-      // The further runs could only have confirmed a fix.
-      if (times.isEmpty()
-          && verdicts.size() >= RUNS_MIN
-          && failures.stream().flatMap(List::stream).anyMatch(this::isRecorded)) {
+      // After its finding, further runs could only have confirmed a fix.
+      boolean hasShown =
+          times.isEmpty()
+              && verdicts.size() >= RUNS_MIN
+              && failures.stream().flatMap(List::stream).anyMatch(this::isRecorded);
+      if (hasShown || Collections.frequency(verdicts, Validity.VALID) + failures.size() == count) {
         runs.stop();
       }
     });
+    printResult(verdicts, failures, notTested);
+    return ExitCode.of(validity(verdicts, count));
+  }
+
+  private void printResult(
+      List<Validity> verdicts, List<List<Finding>> failures, List<List<NotTested>> notTested) {
     if (failures.isEmpty()) {
       NotTestedText.brief(NotTested.commonTo(notTested), "the report of a run")
           .forEach(line -> console.say("  not tested  " + Paint.harmless(line)));
@@ -92,7 +102,6 @@ record ScenarioReplay(Console console, Scenario scenario) {
           .forEach(
               title -> console.say("but it is not the recorded finding: " + Paint.harmless(title)));
     }
-    return ExitCode.of(validity(verdicts, count));
   }
 
   private boolean isRecorded(Finding found) {
@@ -103,11 +112,15 @@ record ScenarioReplay(Console console, Scenario scenario) {
   }
 
   /**
-   * Passes confirm a fix only if all planned runs took place, and the scenario is known to fail.
+   * Passes confirm a fix only if there were as many as planned, and the scenario is known to fail.
    */
   Validity validity(List<Validity> verdicts, int planned) {
-    boolean canConfirm = verdicts.size() == planned && scenario.failed() > 0;
-    return verdicts.stream().reduce(canConfirm ? Validity.VALID : Validity.UNKNOWN, Validity::and);
+    if (verdicts.contains(Validity.INVALID)) {
+      return Validity.INVALID;
+    }
+    boolean canConfirm =
+        Collections.frequency(verdicts, Validity.VALID) >= planned && scenario.failed() > 0;
+    return canConfirm ? Validity.VALID : Validity.UNKNOWN;
   }
 
   /** The lowest rate of failures that fits the recorded runs. */
