@@ -48,6 +48,10 @@ public final class FaultGroups {
 
   /** A group, and the one whose bugs it shows, too. */
   public static List<String> withWeaker(String group) {
+    // To its peers, a paused node is one that the network has cut off.
+    if (group.equals(Fault.Family.PAUSE.label())) {
+      return List.of(group, NETWORK);
+    }
     return STRONGER_THAN_KILL.contains(group) ? List.of(group, KILL) : List.of(group);
   }
 

@@ -98,9 +98,9 @@ public final class WeakerFaults {
   }
 
   /**
-   * If a scenario only lets nodes fall behind, the same with each other way to do that, by its
-   * group. A node that answers from its old state does so after a partition, a pause and a kill
-   * alike.
+   * If a scenario only lets nodes fall behind, the same with each way to do that which it does not
+   * imply, by its group. A node that answers from its old state does so after a partition, a pause
+   * and a kill alike.
    */
   static List<Reduction> otherWaysToLag(RunSchedule schedule) {
     List<FaultType> others =
@@ -114,6 +114,8 @@ public final class WeakerFaults {
         Collections.max(
             schedule.faults(), Comparator.comparingLong(it -> it.end().orElseThrow() - it.begin()));
     return others.stream()
+        .filter(type ->
+            !FaultGroups.withWeaker(FaultGroups.of(type)).containsAll(groups(schedule.faults())))
         .map(type ->
             new Reduction(
                 FaultGroups.of(type),

@@ -83,7 +83,8 @@ public final class FindingMatcher {
 
   /**
    * Lets a quarantine work without the folder of findings, as in a gate or after a lost cache. A
-   * failure after kills and pauses has only four possible triggers, so each fingerprint is tried.
+   * failure after kills and clock jumps has only four possible triggers, so each fingerprint is
+   * tried.
    */
   private void recognizeQuarantined(Occurrence occurrence) {
     List<List<String>> triggers = new ArrayList<>(List.of(List.of()));
