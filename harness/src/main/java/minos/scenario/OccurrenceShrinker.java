@@ -25,7 +25,7 @@ public record OccurrenceShrinker(
    */
   public Occurrence shrink(Occurrence seen) throws FileAccessException {
     if (deadline.isOver()) {
-      return whole(seen);
+      return whole(seen, 0);
     }
 
     Optional<Finding> wanted =
@@ -33,7 +33,7 @@ public record OccurrenceShrinker(
             .filter(it -> shows(it, seen))
             .findFirst();
     if (wanted.isEmpty()) {
-      return whole(seen);
+      return whole(seen, 0);
     }
     try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
       RecordedFailure.Shrunk shrunk =
@@ -43,7 +43,7 @@ public record OccurrenceShrinker(
       return shrunk
           .scenario(Optional.of(wanted.get().symptomClass().fingerprint()))
           .map(it -> shrunkTo(it, shrunk, seen))
-          .orElseGet(() -> whole(seen));
+          .orElseGet(() -> whole(seen, (int) shrunk.runs()));
     }
   }
 
@@ -51,14 +51,17 @@ public record OccurrenceShrinker(
     return Symptom.of(finding, seen.symptom().store(), workload.name()).equals(seen.symptom());
   }
 
-  private Occurrence whole(Occurrence seen) {
+  /**
+   * @param passed runs with parts of it
+   */
+  private Occurrence whole(Occurrence seen, int passed) {
     Test test = recorded.testAsFarAsRun();
     Optional<FaultScript> faults =
         RecordedFailure.schedule(recorded, system).script(false).map(FaultScript::withoutConflicts);
     Test scripted =
         test.with(test.faults().scripted(faults))
             .checkingNodes(seen.symptom().kind() == Finding.Kind.CRASH);
-    return seen.with(Optional.of(Scenario.of(scripted, 0, 0, Optional.empty())));
+    return seen.with(Optional.of(Scenario.of(scripted, 0, passed, Optional.empty())));
   }
 
   private static Occurrence shrunkTo(

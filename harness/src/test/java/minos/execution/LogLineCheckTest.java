@@ -53,14 +53,14 @@ class LogLineCheckTest {
         Files.createDirectories(folder.resolve("nodes/n2")).resolve("log"),
         "1.0 snapshot\n".repeat(30_000) + "2.0 failed\n" + "x".repeat(1_000) + " panic\n4.0 panic");
 
-    Outcome outcome = CHECK.extend(
-                Outcome.EMPTY,
-                NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())))
-            ;
-Verdict verdict = outcome.verdictOnRun();
+    Outcome outcome =
+        CHECK.extend(
+            Outcome.EMPTY,
+            NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
+    Verdict verdict = outcome.verdictOnRun();
 
     assertEquals(Validity.INVALID, verdict.validity());
-assertEquals(3, outcome.distinctFindings().size(), "a known line must hide no other");
+    assertEquals(3, outcome.distinctFindings().size(), "a known line must hide no other");
     assertTrue(
         verdict.reasons().getFirst().matches(".* n2 logged .* at 2\\.000 s\\."), verdict::toString);
   }

@@ -66,9 +66,9 @@ class CompatibilityTest {
   @Test
   void released_files_and_fields() throws IOException {
     Set<String> lines = new TreeSet<>(WrittenFiles.in(folder));
-// A suite knows its commit only in a repository, and the sources may be in none.
-lines.removeIf(line -> line.matches("(finding|nights|suite)\\.json .*[cC]ommit: string"));
-ReleasedList.assertKept("Files", lines);
+    // A suite knows its commit only in a repository, and the sources may be in none.
+    lines.removeIf(line -> line.matches("(finding|nights|suite)\\.json .*[cC]ommit: string"));
+    ReleasedList.assertKept("Files", lines);
   }
 
   @Test

@@ -26,7 +26,7 @@ class ExcludedFaultsTest {
   void keeps_the_weaker_ones_and_removes_the_stronger() {
     assertEquals(List.of("kill"), groups("kill,power-loss-torn,power-loss-at-call,-power-loss"));
     assertEquals(List.of("clock", "members", "network", "pause"), groups("available,-kill"));
-assertEquals(List.of("kill"), groups("partition,packets-delay,pause,kill,-network"));
+    assertEquals(List.of("kill"), groups("partition,packets-delay,pause,kill,-network"));
   }
 
   @ParameterizedTest

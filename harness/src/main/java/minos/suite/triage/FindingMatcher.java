@@ -133,7 +133,7 @@ public final class FindingMatcher {
             .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
         .filter(key -> canCause(key, occurrence))
-        .filter(key -> isStillThere(key) || isConfirmed(key))
+        .filter(key -> isStillThere(key) || (isConfirmed(key) && !isRare(occurrence)))
         .max(likelihood)
         .orElse(occurrence.key());
   }
@@ -154,6 +154,12 @@ public final class FindingMatcher {
         .or(() -> memory.find(key).map(TrackedFinding::example))
         .map(Occurrence::triggers)
         .orElse(key.trigger().stream().toList());
+  }
+
+  /** A failure that shrinking could not repeat is hardly the return of a bug that it could. */
+  private boolean isRare(Occurrence provisional) {
+    FailureRate rate = shrunk.getOrDefault(provisional.key(), provisional).scenarioRate();
+    return rate.failed() == 0 && rate.runs() > 0;
   }
 
   private boolean isConfirmed(FindingKey key) {

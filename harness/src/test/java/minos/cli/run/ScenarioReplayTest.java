@@ -112,14 +112,14 @@ class ScenarioReplayTest {
   }
 
   @Test
-void confirms_a_fix_only_if_valid_runs_have_taken_the_place_of_unknown_ones() {
-List<Validity> verdicts = List.of(Validity.VALID, Validity.UNKNOWN, Validity.VALID);
+  void confirms_a_fix_only_if_valid_runs_have_taken_the_place_of_unknown_ones() {
+    List<Validity> verdicts = List.of(Validity.VALID, Validity.UNKNOWN, Validity.VALID);
 
-assertEquals(Validity.VALID, replay(9).validity(verdicts, 2));
-assertEquals(Validity.UNKNOWN, replay(9).validity(verdicts, 3));
-}
+    assertEquals(Validity.VALID, replay(9).validity(verdicts, 2));
+    assertEquals(Validity.UNKNOWN, replay(9).validity(verdicts, 3));
+  }
 
-@Test
+  @Test
   void keeps_the_rule_of_its_power_loss_which_is_posix_in_files_that_name_none(@TempDir Path folder)
       throws Exception {
     minos.run.Test test = minos.run.Test.of(OPTIONS.with(RunOptions.IN, World.PROCESS));

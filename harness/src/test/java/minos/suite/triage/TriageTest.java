@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
+import minos.results.Scenario;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SampleCases;
@@ -111,6 +112,19 @@ class TriageTest {
     assertEquals("returned missing write after kill", night(failed(FORGETS)));
     assertEquals("introduced in c5..c7", first().commits());
     assertEquals(1, exitCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, returned missing write after kill", "9, 'new missing write, trigger unknown'"})
+  void returns_with_a_failed_replay_unless_shrinking_cannot_repeat_that(int passed, String notice) {
+    night(failed(FORGETS));
+    night(replays(FORGETS, 4, run()));
+    Occurrence once =
+        seen(MISSING, "kill")
+            .with(
+                FORGETS.scenario().map(it -> Scenario.of(it.test(), 0, passed, Optional.empty())));
+
+    assertEquals(notice, night(replays(FORGETS, 1, run(once))));
   }
 
   @Test

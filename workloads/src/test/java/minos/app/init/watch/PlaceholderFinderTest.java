@@ -62,10 +62,15 @@ class PlaceholderFinderTest {
         finder.generalize(List.of("kv 8001 7", "kv 8002 3", "kv 8003 9"), true));
   }
 
-@Test
-void keeps_the_names_in_a_list_if_the_servers_keep_theirs() {
-PlaceholderFinder finder = new PlaceholderFinder(List.of(Map.of("peer", 8001), Map.of("peer", 8002)));
+  @Test
+  void keeps_the_names_in_a_list_if_the_servers_keep_theirs() {
+    PlaceholderFinder finder =
+        new PlaceholderFinder(List.of(Map.of("peer", 8001), Map.of("peer", 8002)));
 
-assertEquals("kv B A=h:{n1.peer},B=h:{peer} join", finder.generalize(List.of("kv A A=h:8001,B=h:8002", "kv B A=h:8001,B=h:8002 join"), true).getLast());
-}
+    assertEquals(
+        "kv B A=h:{n1.peer},B=h:{peer} join",
+        finder
+            .generalize(List.of("kv A A=h:8001,B=h:8002", "kv B A=h:8001,B=h:8002 join"), true)
+            .getLast());
+  }
 }
