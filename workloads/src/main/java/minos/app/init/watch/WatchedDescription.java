@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
+import minos.host.syscall.SupervisorProbe;
 import minos.local.ShellText;
 import minos.time.WallClock;
 
@@ -172,7 +173,10 @@ public final class WatchedDescription {
       }
     }
     ports(String.join(" ", given));
-    finder.member().ifPresent(member -> text.line("member: " + quoted(member)));
+    finder
+        .member()
+        .map(it -> withLinks(it, forms + " " + templates))
+        .ifPresent(member -> text.line("member: " + quoted(member)));
     text.line("roles: {server: {count: %d}}".formatted(servers.size()), "as many as were seen");
     if (!templates.isEmpty()) {
       text.line("templates:");
@@ -184,6 +188,17 @@ public final class WatchedDescription {
       text.line("setup:", "further servers need further steps");
       text.line(setup.stripTrailing());
     }
+  }
+
+  /**
+   * Where Minos cannot redirect connections, as in a container with the default rights, partitions
+   * need the ports of its relay. A server that finds itself in {@code {members}} would listen
+   * there.
+   */
+  private static String withLinks(String member, String uses) {
+    boolean needsLinks =
+        !uses.contains("{members") && SupervisorProbe.here().connectObstacle().isPresent();
+    return needsLinks ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
   }
 
   private void command(List<String> forms) {
