@@ -83,7 +83,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
       }
     });
     printResult(verdicts, failures, notTested);
-    return ExitCode.of(validity(verdicts, count));
+    return ExitCode.of(validity(verdicts, failures.isEmpty() ? count : verdicts.size()));
   }
 
   private void printResult(

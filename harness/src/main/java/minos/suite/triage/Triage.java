@@ -261,13 +261,27 @@ public final class Triage {
   /** Decides about a failed case again, now that all is known. */
   private CaseReport labelled(CaseReport each, FindingSummary summary) {
     SuiteCase one = each.testCase();
-    return each.last()
+    // A case goes on after a failure that seems quarantined. If it was not, that attempt must
+    // count.
+    List<CaseRunResult> attempts =
+        each.attempts().stream()
+            .sorted(Comparator.comparing(run -> isUnaccepted(one, run)))
+            .toList();
+    return attempts.reversed().stream()
+        .findFirst()
         .flatMap(run -> matcher.decisive(one, run))
         .flatMap(occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(one, occurrence))))
         .map(tracked ->
             matcher
-                .report(one, each.attempts())
-                .withFinding(each.attempts().size() - 1, it -> it.trackedAs(tracked)))
+                .report(one, attempts)
+                .withFinding(attempts.size() - 1, it -> it.trackedAs(tracked)))
         .orElse(each);
+  }
+
+  private boolean isUnaccepted(SuiteCase one, CaseRunResult run) {
+    return matcher
+        .decisive(one, run)
+        .filter(it -> matcher.quarantineOf(one, it).isEmpty())
+        .isPresent();
   }
 }

@@ -207,6 +207,14 @@ class TriageTest {
   }
 
   @Test
+  void that_was_taken_for_a_quarantined_one_fails_its_case_although_a_later_attempt_has_passed() {
+    accept(UNSYNCED);
+    night(SampleCases.report(SampleCases.real("dense", 1), run(FORGETS), run()));
+
+    assertEquals(1, exitCode());
+  }
+
+  @Test
   void is_not_covered_by_the_description_of_another_store() {
     accept(new Quarantine.OneFinding(UNSYNCED.key().fingerprint(), Optional.of("other")));
     night(failed(UNSYNCED));
