@@ -81,6 +81,7 @@
     <kubernetes.version>7.8.0</kubernetes.version>
     <logback.version>1.6.6</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <okio.version>3.18.2</okio.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -173,11 +174,25 @@
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
+      <!-- The next four share libraries. Each comes only with the one that needs its newest version, so Maven and Gradle choose alike. -->
+      <dependency>
+        <groupId>com.squareup.okio</groupId>
+        <artifactId>okio-jvm</artifactId>
+        <version>${okio.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-okhttp</artifactId>
         <version>${grpc.version}</version>
         <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup.okio</groupId>
+            <artifactId>okio</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>com.google.android</groupId>
             <artifactId>annotations</artifactId>
@@ -192,6 +207,16 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java-util</artifactId>
         <version>${protobuf.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.code.gson</groupId>
+            <artifactId>gson</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <!-- Only its parser of .proto files, without the generators of code. -->
@@ -199,6 +224,18 @@
         <artifactId>wire-schema-jvm</artifactId>
         <version>${wire.version}</version>
         <exclusions>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup.okio</groupId>
+            <artifactId>okio-jvm</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-stdlib</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>com.squareup</groupId>
             <artifactId>*</artifactId>

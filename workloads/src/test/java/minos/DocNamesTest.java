@@ -47,9 +47,9 @@ class DocNamesTest {
           "ErrNoKey",
           "ErrVersion");
 
-  /** Options of {@code .ci/release}, and of Node.js. */
+  /** Options of {@code .ci/release}, of Node.js, and of Docker. */
   private static final Set<String> FOREIGN_OPTIONS =
-      Set.of("--draft", "--skip-tests", "--trace-sigint");
+      Set.of("--draft", "--skip-tests", "--trace-sigint", "--cap-add");
 
   @ParameterizedTest
   @MethodSource("minos.DocLinksTest#pages")
