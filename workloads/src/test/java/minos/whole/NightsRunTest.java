@@ -108,7 +108,8 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     String suite =
         Files.writeString(
                 folder.resolve("night.yaml"),
-                "suite: night\nmatrix: {faults: power-loss, fault-interval: 1s, time: 3s, seed: 1..2}")
+                "suite: night\n"
+                    + "matrix: {faults: power-loss, fault-interval: 1s, time: 3s, seed: 1..2}")
             .toString();
 
     String first = minos(1, "suite", suite, describe("no-sync", ""));

@@ -12,7 +12,9 @@ final class FindingsOption {
       names = NAME,
       paramLabel = "DIR",
       description =
-          "Folder that remembers findings from night to night; keep it in a CI cache or in git. With it, a suite replays their scenarios and shrinks new ones. Shards only read it; merge writes it.")
+          "Folder that remembers findings from night to night; keep it in a CI cache or in git."
+              + " With it, a suite replays their scenarios and shrinks new ones. Shards only read"
+              + " it; merge writes it.")
   private @Nullable Path given;
 
   /** Without the option, a suite still remembers what it has seen, among its results. */

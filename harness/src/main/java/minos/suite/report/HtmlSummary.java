@@ -121,7 +121,8 @@ public final class HtmlSummary {
         "<section class=\"%s\">\n<h3><span class=\"%s\">%s</span> · %s</h3>\n",
         colour, colour, each.status().label(), words.title(report));
     add(
-        "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s, %s <code class=\"soft\">%s</code></p>\n",
+        "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s,"
+            + " %s <code class=\"soft\">%s</code></p>\n",
         words.picture(), words.rate(), words.commits(), "[" + each.fingerprint() + "]");
     each.quarantine().ifPresent(how -> add("<p class=\"soft\">%s</p>\n", how));
     words

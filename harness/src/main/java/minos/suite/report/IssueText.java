@@ -49,7 +49,8 @@ public final class IssueText {
                 .append(
                     scenario.failed() > 0
                         ? "This scenario failed in " + finding.example().scenarioRate().inWords()
-                        : "The failed run could not be shrunk yet, and may pass when it is repeated")
+                        : "The failed run could not be shrunk yet, and may pass when it is"
+                            + " repeated")
                 .append(":\n\n")
                 .append(block(String.join("\n", scenario.about()))));
     if (finding.isOpen()) {

@@ -74,7 +74,8 @@ public final class InitCommand implements Callable<Integer> {
       names = "--write",
       paramLabel = "COMMAND",
       description =
-          "A command that writes a key: curl, grpcurl, or the client of the store. Not needed for Redis, etcd and SQL.")
+          "A command that writes a key: curl, grpcurl, or the client of the store. Not needed for"
+              + " Redis, etcd and SQL.")
   private String write = "";
 
   @Option(

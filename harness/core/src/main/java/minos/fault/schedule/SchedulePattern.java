@@ -50,7 +50,8 @@ public enum SchedulePattern {
       "short, overlapping faults that follow elections, writes and restarts, at the pace of the"
           + " store; the default for a described store"),
   POWER_LOSS_FIRST(
-      "like turns, but begins with the power losses, right after the first changes; the default for raft-kv");
+      "like turns, but begins with the power losses, right after the first changes; the default for"
+          + " raft-kv");
 
   private static final int CRASHES = 4;
   private static final int STAGGERED_MAX = 3;

@@ -85,7 +85,8 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
       return new SupervisorProbe(
           Optional.empty(),
           Optional.of(
-                  "this kernel or container does not let Minos redirect connections; in Docker, add --cap-add SYS_PTRACE")
+                  "this kernel or container does not let Minos redirect connections; in Docker, add"
+                      + " --cap-add SYS_PTRACE")
               .filter(any -> !result.succeeded()));
     }
   }

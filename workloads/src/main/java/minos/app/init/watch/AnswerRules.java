@@ -99,7 +99,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
       text.line(
           "  # "
               + OPEN
-              + "does this client retry? A write that it sends twice makes a correct store look wrong, so turn its retries off");
+              + "does this client retry? A write that it sends twice makes a correct store look"
+              + " wrong, so turn its retries off");
     }
     Answer success = written.getFirst();
     Optional<Answer> refusal =

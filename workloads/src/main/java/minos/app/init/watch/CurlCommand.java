@@ -96,7 +96,8 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
       Matcher local = URL.matcher(url);
       if (!local.matches()) {
         throw new IllegalArgumentException(
-            "expected a curl command for HTTP on this machine, such as 'curl localhost:8080/key/foo'");
+            "expected a curl command for HTTP on this machine, such as 'curl"
+                + " localhost:8080/key/foo'");
       }
       String path = Objects.requireNonNullElse(local.group(2), "").replaceFirst("^/?", "/");
       String body = hasDataInQuery ? "" : data.toString();

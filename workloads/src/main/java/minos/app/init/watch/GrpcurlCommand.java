@@ -51,7 +51,8 @@ record GrpcurlCommand(
     }
     if (!options.containsKey("-plaintext")) {
       throw new IllegalArgumentException(
-          "init needs -plaintext; start the store without TLS, or write the description with 'tls' yourself");
+          "init needs -plaintext; start the store without TLS, or write the description with 'tls'"
+              + " yourself");
     }
     String method = call.group(2) + "/" + call.group(3);
     List<String> protos = protos(all.apply("-proto"), all.apply("-import-path"), project);

@@ -86,7 +86,8 @@ final class RequestProbe {
     RealTime clock = new RealTime();
     BadArguments.unless(
         Polling.untilAnswered(ELECTION_LIMIT, () -> hasValue(ask(read, leader, known))),
-        "--write took effect only once. If the leader has changed, try again; if each write needs an id of its own, put {request-id} in its place");
+        "--write took effect only once. If the leader has changed, try again; if each write needs"
+            + " an id of its own, put {request-id} in its place");
     Duration lag = PATIENCE.dividedBy(2).plusNanos(2 * clock.nanos());
     List<Answer> reads = new ArrayList<>(List.of(ask(read, leader, known)));
     written.add(ask(write, leader, known));
@@ -113,7 +114,8 @@ final class RequestProbe {
       text.line(
           "  # "
               + OPEN
-              + "may numbers arrive out of order? If the store drops lower ones, put {request-id} in the place of the client's name");
+              + "may numbers arrive out of order? If the store drops lower ones, put {request-id}"
+              + " in the place of the client's name");
     }
   }
 

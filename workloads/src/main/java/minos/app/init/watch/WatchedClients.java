@@ -68,7 +68,8 @@ record WatchedClients(
       text.line(
           "# "
               + DescriptionText.OPEN
-              + "can the client be told its server? Without {address}:{client} in its command, some nodes may never be asked");
+              + "can the client be told its server? Without {address}:{client} in its command, some"
+              + " nodes may never be asked");
     }
     cluster.beginWrites();
     try (RequestSender sender = new RequestSender(project, Optional.empty())) {
