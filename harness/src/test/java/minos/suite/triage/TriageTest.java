@@ -128,6 +128,17 @@ class TriageTest {
   }
 
   @Test
+  void gets_a_warning_to_remove_its_quarantine_only_when_it_is_gone() {
+    accept(UNSYNCED);
+    night(failed(UNSYNCED));
+    assertEquals(List.of(), last.tracked().warnings());
+
+    night(replays(UNSYNCED, 4, run()));
+    assertEquals(
+        List.of("n.yaml:9: 02643819 is gone; remove its quarantine."), last.tracked().warnings());
+  }
+
+  @Test
   void is_not_gone_because_its_replays_were_unknown() {
     night(failed(UNSYNCED));
 
