@@ -333,6 +333,7 @@ class LauncherTest {
     script("jdk/bin/java", "exit 1");
 
     assertEquals(1, start("", minos).waitFor(), "a violation");
+    assertEquals(255, start("", "env", "CI=true", minos).waitFor());
     assertEquals(255, start("", "env", "_JAVA_OPTIONS=-Xmx1k", minos).waitFor());
     assertEquals(255, start("", "sh", "-c", "ulimit -d 500000; " + minos).waitFor());
     write("opt/minos/lib/library.jar", "damaged");
@@ -367,7 +368,7 @@ class LauncherTest {
     List<String> words = new ArrayList<>(List.of(minos));
     words.add("run");
     ProcessBuilder command = new ProcessBuilder(words).directory(home.toFile());
-    command.environment().keySet().removeIf(name -> name.matches(".*JAVA.*_OPTIONS"));
+    command.environment().keySet().removeIf(name -> name.matches("CI|.*JAVA.*_OPTIONS"));
     command.environment().put("MINOS_CP", classPath);
     command.environment().put("MINOS_JAVA_HOME", home.resolve("jdk").toString());
     command.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
