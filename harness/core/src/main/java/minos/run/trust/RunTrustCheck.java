@@ -77,10 +77,7 @@ public final class RunTrustCheck {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(tooFew.get()));
     }
     // Without an acknowledged change, no fault can be observed.
-    Doubt.Rank rank =
-        result.operations().coverage().total().changes() == 0
-            ? Doubt.Rank.CAUSE
-            : Doubt.Rank.INDEPENDENT;
+    Doubt.Rank rank = hasChangedNothing(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
         new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, neverSucceeded(result).toList()));
     doubts.addAll(Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, stalls(result).toList()));
@@ -110,8 +107,15 @@ public final class RunTrustCheck {
   }
 
   private static Stream<String> neverSucceeded(RunResult result) {
-    return new SuccessRate(result.operations().counts(), result.operations().errors())
-        .neverSucceeded();
+    SuccessRate rate = new SuccessRate(result.operations().counts(), result.operations().errors());
+    // Reads of an empty store show nothing, however few changes were tried.
+    return hasChangedNothing(result)
+        ? rate.neverSucceeded(it -> it.begun() > 0)
+        : rate.neverSucceeded();
+  }
+
+  private static boolean hasChangedNothing(RunResult result) {
+    return result.operations().coverage().total().changes() == 0;
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.run.trust;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
@@ -113,9 +114,12 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * tested.
    */
   public Stream<String> neverSucceeded() {
+    return neverSucceeded(it -> it.begun() >= TRIED_MIN && expectedSuccesses(it) >= EXPECTED_MIN);
+  }
+
+  Stream<String> neverSucceeded(Predicate<Counts> wasTriedEnough) {
     return counts.entrySet().stream()
-        .filter(each -> each.getValue().begun() >= TRIED_MIN && each.getValue().ok() == 0)
-        .filter(each -> expectedSuccesses(each.getValue()) >= EXPECTED_MIN)
+        .filter(each -> each.getValue().ok() == 0 && wasTriedEnough.test(each.getValue()))
         .map(each ->
             "None of %d %s operations succeeded%s."
                 .formatted(

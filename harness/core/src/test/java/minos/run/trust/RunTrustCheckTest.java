@@ -67,8 +67,10 @@ class RunTrustCheckTest {
         verdict.reasons().getFirst());
   }
 
-  @Test
-  void is_unknown_when_one_operation_was_never_ok_and_says_why() {
+  @ParameterizedTest(name = "{0} operations a second")
+  @ValueSource(doubles = {0.5, 100})
+  void is_unknown_when_no_write_was_ok_and_says_why(double rate) {
+    runs.rate = rate;
     runs.system.vice = Vice.REFUSES_WRITES;
 
     Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
