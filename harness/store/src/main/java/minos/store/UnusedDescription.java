@@ -1,5 +1,6 @@
 package minos.store;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,11 @@ import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
-/** Finds the operations and services of a description that a workload does not use. */
+/** Finds the operations, services and settings of a description that a run does not use. */
 record UnusedDescription(StoreDescription store, String workload) {
   List<NotTested> entries() {
-    return Stream.of(openQuestions(), operations(), store.leftOut().stream(), lateRepeats())
+    return Stream.of(
+            openQuestions(), operations(), store.leftOut().stream(), lateRepeats(), otherSettings())
         .flatMap(entries -> entries)
         .toList();
   }
@@ -91,5 +93,21 @@ record UnusedDescription(StoreDescription store, String workload) {
                 "a request that is repeated after a restart",
                 "Minos repeats a {request-id} only at once",
                 "repeat it later in a client program"));
+  }
+
+  /** One entry for each value, so that a suite can list those that none of its runs had. */
+  private Stream<NotTested> otherSettings() {
+    List<String> settings = new ArrayList<>();
+    store
+        .forSuites()
+        .varied()
+        .forEach((name, values) ->
+            values.stream()
+                .filter(value -> !value.equals(store.source().variables().get(name)))
+                .forEach(value -> settings.add(name + "=" + value)));
+    return settings.stream()
+        .map(it ->
+            new NotTested(
+                Kind.NODES, Importance.LOW, "the setting " + it, "not chosen", "use --var " + it));
   }
 }
