@@ -2,28 +2,23 @@ package minos.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import minos.cluster.Client.Completion;
 import minos.cluster.ClientContractViolationException;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.NodeRole;
-import minos.cluster.Secrets;
 import minos.cluster.StartProgress;
 import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
-import minos.history.Op;
 import minos.host.cluster.ServerLocation;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -34,10 +29,8 @@ import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.ClientProgramProtocol;
 import minos.store.world.StoreWorld;
 import minos.text.MinosCommandName;
-import minos.time.Polling;
 import minos.time.RealTime;
 import minos.untested.NotTestedText;
 
@@ -203,17 +196,17 @@ public record StoreTrial(StoreDescription store) {
       List<String> ofClients = new ArrayList<>(cluster.roles().clientNodes());
       Optional<String> leader = cluster.leader().filter(ofClients::contains);
       ofClients.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
-      Asker asker = new Asker(places, keys, listener, new AtomicInteger());
+      StoreTrialSender sender = new StoreTrialSender(places, keys, listener, new AtomicInteger());
       Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
       Optional<String> serving =
-          probe.isEmpty() ? Optional.empty() : asker.firstSuccess(ofClients, probe.get());
+          probe.isEmpty() ? Optional.empty() : sender.firstSuccess(ofClients, probe.get());
       String asked = serving.orElse(ofClients.getFirst());
-      boolean asExpected = asker.tryAll(asked, steps);
+      boolean asExpected = sender.tryAll(asked, steps);
       if (asExpected
           && serving.isPresent()
           && store.hasPeers()
           && probe.orElseThrow().op().f().equals("write")) {
-        asExpected = asker.isReplicated(ofClients);
+        asExpected = sender.isReplicated(ofClients);
       }
       cluster.removeOwnData().ifPresent(line -> listener.at(line, ""));
       List<String> deaths = new ArrayList<>(cluster.deaths());
@@ -249,129 +242,7 @@ public record StoreTrial(StoreDescription store) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Performs steps at the nodes of a running cluster. */
-  private record Asker(
-      ClusterPlaceholders places, RunKeys keys, Listener listener, AtomicInteger requestIds) {
-    /** A new cluster may need several rounds to elect its first leader. */
-    private static final int ELECTIONS = 5;
-
-    private static final Duration LAG = Duration.ofSeconds(1);
-
-    /** Finds a node that takes changes; in many stores only the leader does. */
-    Optional<String> firstSuccess(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
-      listener.at("waiting for the first successful " + probe.op().f(), "");
-      List<String> serving = new ArrayList<>();
-      boolean unused =
-          Polling.untilAnswered(
-              places.store().takeover().multipliedBy(ELECTIONS),
-              () -> {
-                for (String node : nodes) {
-                  if (once(node, probe).objection().isEmpty()) {
-                    return serving.add(node);
-                  }
-                }
-                return false;
-              });
-      return serving.stream().findFirst();
-    }
-
-    boolean tryAll(String node, List<StoreTrialStep> steps) throws ClusterFailed {
-      boolean asExpected = true;
-      try (StoreTrialClient client = open(node)) {
-        for (StoreTrialStep step : steps) {
-          Step tried = attempt(client, step);
-          if (asExpected && !tried.objection().isEmpty() && step.op().f().equals("read")) {
-            tried = later(client, step).orElse(tried);
-          }
-          listener.tried(tried);
-          asExpected &= tried.objection().isEmpty();
-        }
-      }
-      return asExpected;
-    }
-
-    /** If a read is right a moment later, the store is late, and its description is not wrong. */
-    private Optional<Step> later(StoreTrialClient client, StoreTrialStep read)
-        throws ClusterFailed {
-      Polling.pause(LAG);
-      Optional<Step> right =
-          Optional.of(attempt(client, read)).filter(it -> it.objection().isEmpty());
-      right.ifPresent(any ->
-          listener.notice(
-              "the next read was right only when repeated; a run takes an old value for a"
-                  + " violation, unless the file has promises: {reads: stale}"));
-      return right;
-    }
-
-    /** Servers that have not found one another pass all other steps, each on its own. */
-    boolean isReplicated(List<String> nodes) throws ClusterFailed {
-      for (String node : nodes) {
-        Polling.Condition<ClusterFailed> knows =
-            () -> !once(node, StoreTrialStep.PROBE_READ).isNil();
-        if (!Polling.untilAnswered(places.store().takeover().multipliedBy(ELECTIONS), knows)) {
-          Step read = once(node, StoreTrialStep.PROBE_READ);
-          listener.tried(
-              new Step(
-                  read.operation() + " at " + node,
-                  read.request(),
-                  read.answer(),
-                  read.understood(),
-                  "another node has this key: the servers form no cluster, or 'absent' also fits a"
-                      + " refusal",
-                  read.isNil()));
-          return false;
-        }
-      }
-      return true;
-    }
-
-    private Step once(String node, StoreTrialStep step) throws ClusterFailed {
-      try (StoreTrialClient client = open(node)) {
-        return attempt(client, step);
-      }
-    }
-
-    private StoreTrialClient open(String node) throws ClusterFailed {
-      return StoreTrialClient.of(places, places.fromHere(node), keys.prefix());
-    }
-
-    private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
-      Op op = keys.sent(step.op());
-      StoreTrialClient.Exchange exchange =
-          client.ask(
-              new Op(
-                  requestIds.incrementAndGet(),
-                  op.time(),
-                  op.process(),
-                  op.type(),
-                  op.f(),
-                  op.key(),
-                  op.value(),
-                  op.extra()));
-      Completion completion = keys.received(step.op(), exchange.completion());
-      Secrets secrets = places.store().source().secrets();
-      return new Step(
-          step.toString(),
-          secrets.mask(exchange.request()),
-          secrets.mask(exchange.answer()),
-          secrets.mask(words(completion, step)),
-          secrets.mask(step.objection(completion)),
-          completion.type() == Op.Type.OK && completion.value() == null);
-    }
-  }
-
   private String masked(String text) {
     return store.source().secrets().mask(text);
-  }
-
-  private static String words(Completion completion, StoreTrialStep step) {
-    if (completion.type() == Op.Type.OK) {
-      String value =
-          completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
-      return step.returnsValue() ? "ok " + value : "ok";
-    }
-    return completion.type().name().toLowerCase(Locale.ROOT)
-        + ": "
-        + completion.extra().getOrDefault("error", "no reason");
   }
 }
