@@ -230,10 +230,12 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasOwnStatus));
   }
 
-  /** Fits only this answer, with any key in place of a probe's. */
+  /** Fits only this answer, with any key in place of a probe's, and any leader or term. */
   private String whole(Answer answer) {
     String same =
-        Pattern.quote(answer.text().strip()).replaceAll(RequestProbe.ANY_KEY, "\\\\E\\\\d+\\\\Q");
+        Pattern.quote(answer.text().strip())
+            .replaceAll(RequestProbe.ANY_KEY, "\\\\E\\\\d+\\\\Q")
+            .replaceAll("(?i)((?:leader|term)[a-z_]*\\W+[a-z-]*)\\d+", "$1\\\\E\\\\d+\\\\Q");
     return answer.text().isBlank()
         ? "{status: %s, lacks: '\\S'}".formatted(request.statusName(answer.status()))
         : rule(answer, "^\\s*" + same + "\\s*$");

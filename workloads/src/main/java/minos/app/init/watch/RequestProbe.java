@@ -45,6 +45,7 @@ final class RequestProbe {
               + BEFORE_ID);
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(1);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(20);
 
   private final RequestSender sender;
@@ -157,6 +158,8 @@ final class RequestProbe {
                   }
                 }
               }
+              // A store that applies one write with each heartbeat must not fall behind.
+              Polling.pause(BETWEEN_ROUNDS);
               return false;
             });
     if (found.isEmpty()) {

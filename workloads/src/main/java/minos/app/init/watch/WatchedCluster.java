@@ -43,7 +43,7 @@ final class WatchedCluster implements AutoCloseable {
 
   /** Variables that shells and launchers set for themselves. */
   private static final String NOISE =
-      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|NODE|INIT_CWD|COLOR|EDITOR)=.*";
+      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
   private static final String NO_SERVERS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
@@ -104,7 +104,8 @@ final class WatchedCluster implements AutoCloseable {
             START_LIMIT,
             () -> {
               List<WatchedServer> before = servers(started);
-              Polling.pause(processes(started).isEmpty() ? AFTER_STEP : QUIET);
+              Polling.pause(
+                  processes(started).isEmpty() || isLikeFirst(started) ? AFTER_STEP : QUIET);
               return before.equals(servers(started))
                   && processes(started).stream()
                       .noneMatch(it -> read(it, "comm").equals("sleep\n"));
@@ -114,6 +115,16 @@ final class WatchedCluster implements AutoCloseable {
         code.equals("0"),
         "--start %s: exited with code %s: %s"
             .formatted(command, code, CrashReasonFinder.in(text(log.toPath()))));
+  }
+
+  /** Further servers start almost together, as in a run; some stores elect no leader otherwise. */
+  private boolean isLikeFirst(Started started) throws IOException {
+    Started first = commands.getFirst();
+    return !started.equals(first) && portCounts(started).equals(portCounts(first));
+  }
+
+  private static List<Integer> portCounts(Started started) throws IOException {
+    return servers(started).stream().map(it -> it.ports().size()).toList();
   }
 
   /** In the order of their starts. */

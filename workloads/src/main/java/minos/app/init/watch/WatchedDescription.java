@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -26,7 +25,6 @@ import minos.time.WallClock;
 
 /** Writes the description of a store from what its running cluster shows. */
 public final class WatchedDescription {
-  private static final String CLIENT = "client";
 
   private static final Predicate<String> NAMES_SERVER = Pattern.compile("\\{n\\d").asPredicate();
 
@@ -36,19 +34,18 @@ public final class WatchedDescription {
   private final List<WatchedServer> servers;
   private final DescriptionText text;
 
-  /** By server, the numbers of its ports by name. */
-  private final List<Map<String, Integer>> ports = new ArrayList<>();
+  private final WatchedServer asked;
+  private final WatchedPorts ports;
 
   private final PlaceholderFinder finder;
 
-  /** The ports of the servers correspond by their order. */
   private WatchedDescription(
       Path project, List<WatchedServer> all, WatchedClients clients, Instant began)
       throws BadArguments {
     int client = clients.port();
     this.began = began;
     this.keepsPorts = clients.needsFixedPorts();
-    WatchedServer asked =
+    this.asked =
         all.stream()
             .filter(it -> it.ports().contains(client))
             .findFirst()
@@ -65,17 +62,8 @@ public final class WatchedDescription {
             text.line(
                 "# %sdoes this need a role of its own? %s, ports %s"
                     .formatted(OPEN, it.words().getFirst(), it.ports())));
-    for (WatchedServer server : servers) {
-      List<Integer> rest = new ArrayList<>(server.ports());
-      Map<String, Integer> named =
-          new LinkedHashMap<>(
-              Map.of(CLIENT, rest.remove(/* index */ asked.ports().indexOf(client))));
-      rest.reversed()
-          .forEach(
-              port -> named.put(named.size() == 1 ? "peer" : "port-" + (named.size() + 1), port));
-      ports.add(named);
-    }
-    this.finder = new PlaceholderFinder(ports);
+    this.ports = WatchedPorts.of(servers, asked.ports().indexOf(client));
+    this.finder = new PlaceholderFinder(ports.byServer());
   }
 
   /**
@@ -115,7 +103,7 @@ public final class WatchedDescription {
               "# %sis a server missing? A process of %s has never listened on a port"
                   .formatted(OPEN, name)));
       Instant firstWrite = requests.isEmpty() ? began : WallClock.now();
-      String ofClients = clients.describe(project, cluster, description.numbers(CLIENT));
+      String ofClients = clients.describe(project, cluster, description.clientPorts());
       WatchedFiles files =
           new WatchedFiles(
               description.each(
@@ -150,19 +138,7 @@ public final class WatchedDescription {
         finder.generalize(
             ServerPaths.withDataOption(withData(paths, commands)), templates.isEmpty());
     boolean runsInData = paths.getLast().writesToItsFolder();
-    command(
-        runsInData
-            ? forms.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
-            : forms);
-    if (forms.size() > 1 || !setup.isEmpty()) {
-      text.line(
-          "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
-          "the first server starts alone");
-    }
     if (runsInData) {
-      if (ServerCommand.goRunInData(forms.getLast()).isEmpty()) {
-        text.line("folder: '{data}'", "servers write to their working directory");
-      }
       // There they would lack the settings that they read without being told to.
       for (String name : watched.settingsIn(servers.getLast().folder())) {
         if (servers.stream().noneMatch(it -> it.words().toString().contains(name))) {
@@ -172,12 +148,25 @@ public final class WatchedDescription {
         }
       }
     }
-    ports(String.join(" ", given));
+    commandsAndPorts(
+        runsInData
+            ? forms.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
+            : forms,
+        String.join(" ", given),
+        !setup.isEmpty());
+    if (forms.size() > 1 || !setup.isEmpty()) {
+      text.line(
+          "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
+          "the first server starts alone");
+    }
+    if (runsInData && ServerCommand.goRunInData(forms.getLast()).isEmpty()) {
+      text.line("folder: '{data}'", "servers write to their working directory");
+    }
     finder
         .member()
         .map(it -> withLinks(it, forms + " " + templates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
-    text.line("roles: {server: {count: %d}}".formatted(servers.size()), "as many as were seen");
+
     if (!templates.isEmpty()) {
       text.line("templates:");
       templates.forEach(
@@ -201,6 +190,23 @@ public final class WatchedDescription {
     return needsLinks ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
   }
 
+  /**
+   * @param given the command and the files of the last server
+   */
+  private void commandsAndPorts(List<String> forms, String given, boolean hasSetup) {
+    boolean areFixed = keepsPorts || (!hasSetup && ports.lacksPeers(given));
+    WatchedRoles roles = new WatchedRoles(servers, asked, areFixed ? ports.irregular() : List.of());
+    if (roles.isOneForAll()) {
+      command(forms);
+    }
+    ServerCommand.questions(String.join(" ", forms), project, began)
+        .forEach(question -> text.line("# " + OPEN + question));
+    if (roles.ownPorts().isEmpty()) {
+      ports.describe(text, areFixed ? "" : given);
+    }
+    roles.describe(text, forms);
+  }
+
   private void command(List<String> forms) {
     if (forms.size() == 1) {
       text.line("command: " + quoted(forms.getFirst()));
@@ -208,8 +214,6 @@ public final class WatchedDescription {
       text.line("command:", OPEN + "do these also restart a server that has joined before?");
       forms.forEach(form -> text.line("  - " + quoted(form)));
     }
-    ServerCommand.questions(String.join(" ", forms), project, began)
-        .forEach(question -> text.line("# " + OPEN + question));
   }
 
   /** The commands as they would be typed in the folder of the project. */
@@ -226,14 +230,9 @@ public final class WatchedDescription {
     // A first server often takes the default of a port, and then gets the option that the last has.
     List<String> first = commands.getFirst();
     List<String> last = commands.getLast();
-    boolean isSameProgram =
-        first.stream()
-            .filter(word -> !word.startsWith("-"))
-            .limit(2)
-            .filter(word -> word.matches(".*\\.(py|js|jar|rb)|\\./.*"))
-            .allMatch(last::contains);
+    boolean isSameProgram = servers.getFirst().hasProgramOf(servers.getLast());
     for (int at = 1; isSameProgram && at < last.size(); at++) {
-      for (List<Integer> numbers : ports.getFirst().keySet().stream().map(this::numbers).toList()) {
+      for (List<Integer> numbers : ports.names().stream().map(ports::numbers).toList()) {
         String own = numbers.getFirst().toString();
         String word = last.get(at).replace(numbers.getLast().toString(), own);
         if (!word.equals(last.get(at)) && !first.toString().contains(own)) {
@@ -260,34 +259,6 @@ public final class WatchedDescription {
       List<String> ofOthers = new ArrayList<>(texts);
       return paths.get(at).withData(ofOthers.remove(/* index */ at), ofOthers);
     });
-  }
-
-  /**
-   * A port that a server is not given follows from one that it is given, or from its number.
-   *
-   * @param given the command and the files of the last server
-   */
-  private void ports(String given) {
-    List<String> named =
-        ports.getLast().keySet().stream()
-            .filter(name -> !keepsPorts && given.contains(numbers(name).getLast().toString()))
-            .toList();
-    List<String> entries = new ArrayList<>(named);
-    for (String name :
-        ports.getLast().keySet().stream().filter(it -> !named.contains(it)).toList()) {
-      Optional<String> sum =
-          named.stream()
-              .flatMap(base -> PlaceholderFinder.sum(base, numbers(name), numbers(base)).stream())
-              .findFirst()
-              .or(() -> PlaceholderFinder.sum("number", numbers(name), each(at -> at + 1)));
-      if (sum.isEmpty()) {
-        text.line(
-            "# %show do the servers learn the ports %s? Pass {%s} to them"
-                .formatted(OPEN, numbers(name), name));
-      }
-      entries.add("{%s: %s}".formatted(name, sum.map(DescriptionText::quoted).orElse("optional")));
-    }
-    text.line("ports: " + entries);
   }
 
   /**
@@ -319,8 +290,11 @@ public final class WatchedDescription {
     }
   }
 
-  private List<Integer> numbers(String port) {
-    return ports.stream().map(it -> it.getOrDefault(port, 0)).toList();
+  private List<Integer> clientPorts() {
+    return IntStream.range(0, servers.size())
+        .filter(at -> asked.hasProgramOf(servers.get(at)))
+        .mapToObj(ports.numbers(WatchedPorts.CLIENT)::get)
+        .toList();
   }
 
   private <T> List<T> each(IntFunction<T> ofServer) {

@@ -29,4 +29,20 @@ record WatchedServer(List<String> variables, List<String> words, Path folder, Li
         Comparator.comparing(port -> positions.contains(ports.indexOf(port)));
     return new WatchedServer(variables, words, folder, ports.stream().sorted(order).toList());
   }
+
+  /**
+   * False for a router and its shards; {@code node1.py} and {@code node2.py} count as one program.
+   */
+  boolean hasProgramOf(WatchedServer other) {
+    return program().equals(other.program());
+  }
+
+  private String program() {
+    String file =
+        words.stream()
+            .filter(word -> word.matches("[^-:][^:]*\\.(py|js|ts|jar|rb|go)"))
+            .findFirst()
+            .orElse(words.getFirst());
+    return file.replaceAll(".*/|\\d", "");
+  }
 }
