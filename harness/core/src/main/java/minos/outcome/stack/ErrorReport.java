@@ -70,8 +70,11 @@ public record ErrorReport(Signature signature, String text) {
       return ofSanitizer(crash.get().report());
     }
     String report = crash.map(CrashReasonFinder.Crash::report).orElse("");
+    // An assertion of C names its function, so its identity need not depend on a core dump.
+    boolean isAssertion =
+        crash.filter(it -> it.reason().matches("(?s).*: Assertion `.*")).isPresent();
     List<String> frames =
-        Stream.of(rootCause(report), report, coreStack)
+        Stream.of(rootCause(report), report, isAssertion ? "" : coreStack)
             .map(text -> topFrames(StackFrames.stacks(text)))
             .filter(found -> !found.isEmpty())
             .findFirst()

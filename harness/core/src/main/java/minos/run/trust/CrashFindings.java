@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.cluster.ServerExit;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -15,6 +16,8 @@ import minos.outcome.stack.ErrorReport;
 
 /** Makes a finding of each exit of a server, and says what came before it. */
 record CrashFindings(List<FaultRecord> faults) {
+  private static final long SIMULTANEOUS_NANOS = 1_000_000_000;
+
   /** Has a crash that repeats once for each node. */
   List<Finding> of(List<ServerExit> exits) {
     Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
@@ -22,13 +25,30 @@ record CrashFindings(List<FaultRecord> faults) {
         exits.stream()
             .sorted(Comparator.comparingLong(it -> it.nanos().orElse(Long.MAX_VALUE)))
             .toList()) {
-      Finding finding = of(exit);
+      Finding finding = of(exit, coreStack(exit, exits));
       distinct.putIfAbsent(List.of(exit.node(), finding.signature()), finding);
     }
     return List.copyOf(distinct.values());
   }
 
-  private Finding of(ServerExit exit) {
+  /** Replicas often crash on the same entry, and then their core dumps overwrite one another. */
+  private static String coreStack(ServerExit exit, List<ServerExit> all) {
+    return Stream.concat(
+            Stream.of(exit), all.stream().filter(other -> areSimultaneous(exit, other)))
+        .map(ServerExit::coreStack)
+        .filter(stack -> !stack.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  private static boolean areSimultaneous(ServerExit one, ServerExit other) {
+    return one.status().equals(other.status())
+        && one.nanos().isPresent()
+        && other.nanos().isPresent()
+        && Math.abs(one.nanos().getAsLong() - other.nanos().getAsLong()) < SIMULTANEOUS_NANOS;
+  }
+
+  private Finding of(ServerExit exit, String coreStack) {
     List<FaultRecord> earlier =
         faults.stream()
             .filter(fault -> fault.askedNanos() <= exit.nanos().orElse(Long.MAX_VALUE))
@@ -38,7 +58,7 @@ record CrashFindings(List<FaultRecord> faults) {
         exit.nanos().isEmpty() || earlier.isEmpty()
             ? ""
             : " " + circumstances(exit.node(), exit.nanos().getAsLong(), earlier);
-    ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), exit.coreStack());
+    ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
     return Finding.of(
             RunCheck.NODES,
             false,
