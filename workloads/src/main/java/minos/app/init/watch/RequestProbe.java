@@ -4,6 +4,7 @@ import static minos.app.init.project.DescriptionText.OPEN;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,10 @@ final class RequestProbe {
               + BEFORE_ID);
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** A client may start a JVM, or compile itself. */
+  private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(10);
+
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(1);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(20);
 
@@ -188,15 +193,25 @@ final class RequestProbe {
     for (String name : keys) {
       String place = placeholder("key", name);
       ofWrite.stream()
-          .filter(it -> !ofRead.contains(it))
+          .filter(it ->
+              !ofRead.contains(it)
+                  || (it.equals(name)
+                      && Collections.frequency(ofWrite, it) > Collections.frequency(ofRead, it)))
           .distinct()
           .forEach(value ->
               candidates.add(
-                  new Pair(
-                      typed.write().with(name, place).with(value, placeholder("value", value)),
-                      typed.read().with(name, place))));
+                  new Pair(withKeyAndValue(name, value), typed.read().with(name, place))));
     }
     return candidates;
+  }
+
+  /** In {@code ?key=foo&value=foo}, the later one is the value. */
+  private ExampleRequest withKeyAndValue(String name, String value) {
+    String ofKey = placeholder("key", name);
+    String ofValue = placeholder("value", value);
+    return name.equals(value)
+        ? typed.write().with(value, ofValue).with(name, ofKey)
+        : typed.write().with(name, ofKey).with(value, ofValue);
   }
 
   /** {@code "Zm9v"} is {@code foo} in Base64, as JSON has the bytes of protobuf. */
@@ -237,7 +252,12 @@ final class RequestProbe {
             VALUE,
             Placeholders.REQUEST_ID,
             "" + ++id);
-    RequestResult result = sender.askWhole(call, places, PATIENCE, new ExchangeLog(0));
+    RequestResult result =
+        sender.askWhole(
+            call,
+            places,
+            request instanceof ClientCommand ? CLIENT_PATIENCE : PATIENCE,
+            new ExchangeLog(0));
     return result instanceof Answer answer ? answer : new Answer(SILENT, "", result.inWords());
   }
 }

@@ -41,6 +41,11 @@ record WatchedRoles(List<WatchedServer> servers, WatchedServer asked, List<Strin
         ofClients.add(name);
       }
     }
-    text.line("clients: " + ofClients);
+    text.line(
+        "clients: " + ofClients,
+        ofClients.size() == servers.size()
+            ? "all of them"
+            : DescriptionText.OPEN
+                + "do the other programs serve clients, too? Then add them here");
   }
 }

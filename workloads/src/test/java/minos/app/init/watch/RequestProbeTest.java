@@ -20,6 +20,7 @@ import minos.store.request.RequestSender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestProbeTest {
   /** This store applies a write only when the next one arrives, until it has shown a value. */
@@ -48,15 +49,16 @@ class RequestProbeTest {
               .write(applied.getOrDefault(key, "not found").getBytes(StandardCharsets.UTF_8));
           request.close();
         });
-    DescriptionText text = described(server);
+    DescriptionText text = described(server, "/a?b");
 
     assertTrue(
         text.toString().contains("PUT http://{address}:{client}/{key}?{value}"), text::toString);
     assertTrue(text.toString().contains("absent: {status: 422, has: 'not found'}"), text::toString);
   }
 
-  @Test
-  void finds_a_value_within_a_text_and_an_absent_key_by_the_whole_answer()
+  @ParameterizedTest
+  @ValueSource(strings = {"/a?b", "/a?a"})
+  void finds_a_value_within_a_text_and_an_absent_key_by_the_whole_answer(String write)
       throws IOException, BadArguments {
     Map<String, String> values = new ConcurrentHashMap<>();
     HttpServer server =
@@ -77,7 +79,7 @@ class RequestProbeTest {
           request.close();
         });
 
-    String text = described(server).toString();
+    String text = described(server, write).toString();
 
     assertTrue(text.contains("value: '{key}={value};'"), text);
     assertTrue(text.contains("\\Qhas \\E\\d+\\Q;\\E"), text);
@@ -106,18 +108,18 @@ class RequestProbeTest {
           request.close();
         });
 
-    String text = described(server, "Request-Id: r1").toString();
+    String text = described(server, "/a?b", "Request-Id: r1").toString();
     assertTrue(text.contains(header), text);
   }
 
-  private static DescriptionText described(HttpServer server, String... headers)
+  private static DescriptionText described(HttpServer server, String path, String... headers)
       throws IOException, BadArguments {
     server.start();
     int port = server.getAddress().getPort();
     DescriptionText text = new DescriptionText();
 
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
-      CurlCommand write = new CurlCommand("PUT", port, "/a?b", List.of(headers), "");
+      CurlCommand write = new CurlCommand("PUT", port, path, List.of(headers), "");
       CurlCommand read = new CurlCommand("GET", port, "/a", List.of(), "");
       new RequestProbe(sender, List.of(port), write, read).describe(text);
     } finally {
