@@ -43,7 +43,10 @@ class ArchitectureTest {
   @ArchTest
   void checkers_know_models_and_histories(JavaClasses code) {
     only("check").mayImport("model", "history", "local").check(code);
-    only("library").mayImport("check", "model", "history", "report.picture").check(code);
+    only("recorded").mayImport("check", "model", "history", "text").check(code);
+    only("library")
+        .mayImport("recorded", "text", "check", "model", "history", "report.picture")
+        .check(code);
   }
 
   @ArchTest

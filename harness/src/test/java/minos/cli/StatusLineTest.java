@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import minos.check.Counts;
 import minos.check.online.LinearizabilityMonitor.Progress;
 import minos.run.RunResult;
 import minos.run.RunStatus;
@@ -124,7 +125,7 @@ class StatusLineTest {
     return new RunStatus(
         RunResult.Phase.LOAD,
         seconds * SECOND,
-        new RunResult.Counts(1_206, 1_201, 3, 2),
+        new Counts(1_206, 1_201, 3, 2),
         98,
         List.of("kill-leader"),
         Optional.of("n2"));

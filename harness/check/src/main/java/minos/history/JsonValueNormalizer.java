@@ -31,6 +31,7 @@ public final class JsonValueNormalizer {
       case Double number when Double.isFinite(number) -> number;
       case BigInteger number when number.bitLength() < Long.SIZE -> number.longValue();
       case BigInteger number -> number;
+      case JavaValue wrapped -> wrapped;
       case List<?> list -> canonicalList(list);
       case Map<?, ?> map -> map.isEmpty() ? Map.of() : canonicalMap(map);
       default ->

@@ -1,17 +1,25 @@
 package minos.library;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import minos.history.ColumnsBuilder;
 import minos.history.History;
+import minos.history.JavaValue;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
+import minos.history.read.FilePerClientFolder;
+import minos.history.read.HistoryPostProcessor;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
+import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenRunFolder;
 import minos.history.read.operation.OperationHistoryBuilder;
 import minos.history.read.operation.OperationHistoryBuilder.Exchange;
@@ -27,7 +35,8 @@ public final class Histories {
    * The history of these calls, which may be in any order. Calls of different clients that touch in
    * time are concurrent.
    *
-   * @throws IllegalArgumentException if a call ends before it begins, or a value is no JSON value
+   * @throws IllegalArgumentException if a call ends before it begins, or a value has a type that
+   *     {@link TimedCall} does not list
    */
   public static History of(List<TimedCall> calls) {
     OperationHistoryBuilder history = new OperationHistoryBuilder();
@@ -36,8 +45,11 @@ public final class Histories {
       Call call = timed.call();
       Exchange said =
           new Exchange(
-              call.f(), call.argument(), call.result(), call.known() ? Op.Type.OK : Op.Type.INFO);
-      history.add(timed.client(), timed.key(), said, timed.start(), timed.end());
+              call.f(),
+              JavaValue.wrap(call.argument()),
+              JavaValue.wrap(call.result()),
+              call.known() ? Op.Type.OK : Op.Type.INFO);
+      history.add(timed.client(), JavaValue.toJson(timed.key()), said, timed.start(), timed.end());
     }
     return history.columns().builder().columns().history();
   }
@@ -60,23 +72,73 @@ public final class Histories {
 
   private static History read(Path path, FieldNames names, Consumer<String> warnings)
       throws IOException {
-    Path file =
-        !Files.isDirectory(path)
-            ? path
-            : JepsenRunFolder.history(path)
-                .or(() -> Optional.of(path.resolve("history.edn")).filter(Files::exists))
-                .orElseThrow(() ->
-                    new IOException(
-                        path + " is no folder of a run of Jepsen; name the file of the history"));
+    Path file = fileAt(path);
+    LoadedHistory loaded = load(file, names);
+    if (!loaded.columns().hasRealTime()) {
+      throw new IOException(
+          file + " has no order in real time; check it with HistoryCheck.ofIsolation");
+    }
+    loaded.warnings().forEach(warnings);
+    return loaded.columns().history();
+  }
+
+  /** The file with the history, or the folder with a file for each client. */
+  static Path fileAt(Path path) throws IOException {
+    return !Files.isDirectory(path) || !FilePerClientFolder.parts(path).isEmpty()
+        ? path
+        : JepsenRunFolder.history(path)
+            .or(() ->
+                Stream.of("history.edn", "jepsen.log")
+                    .map(path::resolve)
+                    .filter(Files::exists)
+                    .findFirst())
+            .orElseThrow(() ->
+                new IOException(
+                    path + " is no folder of a run of Jepsen; name the file of the history"));
+  }
+
+  static LoadedHistory load(Path file, FieldNames names) throws IOException {
+    Optional<String> lack = FilePerClientFolder.whyNotAlone(file);
+    if (lack.isPresent()) {
+      throw new IOException(lack.get());
+    }
     try {
-      LoadedHistory loaded = HistoryReader.load(file, false, names);
-      if (!loaded.columns().hasRealTime()) {
-        throw new IOException(file + " has no order in real time; check it with minos check");
+      if (!Files.isDirectory(file)) {
+        return HistoryReader.load(file, false, names);
       }
-      loaded.warnings().forEach(warnings);
-      return loaded.columns().history();
+      try (InputStream parts = FilePerClientFolder.open(FilePerClientFolder.parts(file))) {
+        return HistoryReader.load(parts, file.toString(), false, names);
+      }
     } catch (MalformedHistoryException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * A model of the user gets values as they were given, and decides for itself what a result of
+   * false means.
+   */
+  static LoadedHistory load(History history, boolean isForOwnModel) {
+    ColumnsBuilder events = new ColumnsBuilder();
+    history.ops().forEach(op -> events.addOrThrow(isForOwnModel ? op : withJsonValue(op)));
+    List<String> warnings = new ArrayList<>();
+    if (!isForOwnModel) {
+      HistoryPostProcessor.failRefused(events, warnings::add);
+    }
+    return new LoadedHistory(events.columns(), warnings, 0, MissingEventCounts.NONE, List.of());
+  }
+
+  private static Op withJsonValue(Op op) {
+    return op.value() instanceof JavaValue(Object value)
+        ? new Op(
+            op.index(),
+            op.time(),
+            op.process(),
+            op.type(),
+            op.f(),
+            op.key(),
+            JavaValue.toJson(value),
+            op.extra())
+        : op;
   }
 }

@@ -3,35 +3,34 @@ package minos.library;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
-import minos.check.Checker;
-import minos.check.ComposedChecker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.check.Verdicts;
-import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.Linearizability;
-import minos.check.proof.Reason;
+import minos.check.linear.WitnessSearch;
 import minos.history.Columns;
-import minos.history.ColumnsBuilder;
 import minos.history.History;
 import minos.history.Operation;
-import minos.history.read.HistoryPostProcessor;
+import minos.history.read.LoadedHistory;
 import minos.model.Model;
 import minos.model.Models;
-import minos.model.MultiRegister;
-import minos.report.picture.Contradiction;
-import minos.report.picture.ContradictionChart;
-import minos.report.picture.RecordedTimes;
+import minos.recorded.CheckerChoice;
+import minos.recorded.ChosenChecker;
+import minos.recorded.RecordedHistory;
+import minos.recorded.UncheckableHistoryException;
 
 /** Whether a history is linearizable, and if not, the few operations that show it. */
 public final class LinearizabilityCheck {
-  private final Verdict verdict;
-  private final Optional<Contradiction> smallest;
+  private final Linearizability checker;
+  private final Columns columns;
+  private final Limits limits;
+  private final HistoryCheck check;
 
-  private LinearizabilityCheck(Verdict verdict, RecordedTimes times) {
-    this.verdict = verdict;
-    this.smallest = Contradiction.of(verdict).map(times::of);
+  private LinearizabilityCheck(Linearizability checker, LoadedHistory loaded, Limits limits) {
+    this.checker = checker;
+    this.columns = loaded.columns();
+    this.limits = limits;
+    this.check = HistoryCheck.run(loaded, history -> choices(checker, history), limits);
   }
 
   /** Checks a history within {@link Limits#DEFAULT}. */
@@ -41,56 +40,60 @@ public final class LinearizabilityCheck {
 
   /**
    * Checks each object of a history against the model, on all processors. The verdict is unknown if
-   * no operation succeeded, a limit is reached, or the model throws.
+   * hardly any operation succeeded, a limit is reached, or the model throws.
    */
   public static LinearizabilityCheck of(Model<?> model, History history, Limits limits) {
-    Checker checker =
-        Linearizability.ofRecorded(model).onThreads(Runtime.getRuntime().availableProcessors());
-    ColumnsBuilder events = new ColumnsBuilder();
-    history.ops().forEach(events::addOrThrow);
-    // A model of the user decides for itself what a result of false means.
-    if (Models.isBuiltIn(model)) {
-      HistoryPostProcessor.failRefused(events, warning -> {});
-    }
-    Columns columns = events.columns();
-    Budget budget = new Budget(limits, System::nanoTime);
-    Verdict verdict = ComposedChecker.guarded(checker.name(), () -> checker.check(columns, budget));
-    if (verdict.validity() == Validity.VALID) {
-      verdict =
-          doubt(model, columns).map(why -> Verdicts.unknown(checker.name(), why)).orElse(verdict);
-    }
-    return new LinearizabilityCheck(verdict, RecordedTimes.drawn(columns));
+    return new LinearizabilityCheck(
+        Linearizability.ofRecorded(model),
+        Histories.load(history, !Models.isBuiltIn(model)),
+        limits);
   }
 
-  private static Optional<Reason> doubt(Model<?> model, Columns columns) {
-    if (columns.count(Columns.OK) == 0) {
-      return Optional.of(Reason.of("No operation succeeded."));
+  private static List<ChosenChecker> choices(Linearizability checker, RecordedHistory history)
+      throws UncheckableHistoryException {
+    if (Models.isBuiltIn(checker.model())) {
+      history.requireValues();
     }
-    return model instanceof MultiRegister
-        ? new TransactionSteps(columns).firstIncomplete()
-        : Optional.empty();
+    return HistoryCheck.asked(
+        CheckerChoice.byDefault().fastest(checker, history.columns()), checker.model().name());
   }
 
   /** Valid, invalid or unknown, with the reasons in sentences. */
   public Verdict verdict() {
-    return verdict;
+    return check.verdict();
+  }
+
+  /** What was assumed or left unused, such as results that a built-in model ignores. */
+  public List<String> warnings() {
+    return check.warnings();
+  }
+
+  /**
+   * An order in which the operations can have taken effect, with those of unknown outcome that it
+   * needs. It is searched for anew, and replayed against the model. Empty unless the history is
+   * valid and the limits suffice.
+   */
+  public Optional<List<Operation>> order() {
+    return verdict().validity() == Validity.VALID
+        ? WitnessSearch.ofHistory(checker, columns, new Budget(limits, System::nanoTime))
+        : Optional.empty();
   }
 
   /**
    * The smallest set of operations that contradict each other; empty unless the history is invalid.
    */
   public List<Operation> contradiction() {
-    return Verdicts.contradiction(verdict);
+    return check.contradiction();
   }
 
   /** The contradiction as the text of an SVG file; empty unless the history is invalid. */
   public Optional<String> picture() {
-    return smallest.map(found -> ContradictionChart.image(found, List.of()));
+    return check.picture();
   }
 
   /** The validity and its reasons, as for the message of an assertion. */
   @Override
   public String toString() {
-    return (verdict.validity() + "\n" + String.join("\n", verdict.reasons())).strip();
+    return check.toString();
   }
 }

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call with the times at which it began and ended, in nanoseconds of one clock. Values are those
- * of JSON: null, booleans, numbers, strings, lists and maps. Models get whole numbers as {@code
- * Long}. Leave out a call that certainly had no effect.
+ * of JSON: null, booleans, numbers, strings, lists and maps; and records, enums, sets and byte
+ * arrays. Models get whole numbers as {@code Long}. Leave out a call that certainly had no effect.
  *
  * @param key the object, or null if there is only one; each object is checked separately
  * @param end not after the start if the outcome is unknown, since such a call has no end

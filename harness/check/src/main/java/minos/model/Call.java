@@ -1,5 +1,6 @@
 package minos.model;
 
+import minos.history.JavaValue;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.RecordedProcess;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param result the value of its completion; null if the outcome is unknown
  */
 public record Call(String f, @Nullable Object argument, boolean known, @Nullable Object result) {
+
+  public Call {
+    argument = JavaValue.unwrap(argument);
+    result = JavaValue.unwrap(result);
+  }
 
   /** Converts an operation of a history to a call. */
   public static Call of(Operation operation) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * such calls. If a read has found {@code x=a} of revision 5 at revision 9, the put of {@code a} is
  * revision 5, and nothing changes {@code x} from 6 to 9.
  */
-public final class GuidedEtcdStore implements Model<EtcdStore.State> {
+public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private final EtcdStore store = new EtcdStore();
 
   /** The revisions that acknowledged calls have made. */
@@ -124,5 +124,10 @@ public final class GuidedEtcdStore implements Model<EtcdStore.State> {
   @Override
   public String describe(EtcdStore.State state) {
     return store.describe(state);
+  }
+
+  @Override
+  public Model<?> model() {
+    return new EtcdStore();
   }
 }

@@ -1,6 +1,7 @@
 package minos.model;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -36,6 +37,27 @@ public interface Model<S> {
     };
   }
 
+  /** The same with steps that may give several states, or the reason why a call is impossible. */
+  static <S> Model<Set<S>> ofNext(
+      String name, Supplier<S> initial, BiFunction<S, Call, Next<S>> step) {
+    return new NondeterministicModel<S>() {
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      public Set<S> initial() {
+        return Set.of(initial.get());
+      }
+
+      @Override
+      public Next<S> next(S state, Call call) {
+        return step.apply(state, call);
+      }
+    };
+  }
+
   /** The name for options and reports, such as {@code cas-register}. */
   String name();
 
@@ -50,6 +72,11 @@ public interface Model<S> {
    *     a value in any state
    */
   Optional<S> step(S state, Call call);
+
+  /** Why {@link #step} gives nothing; the explanation of a violation quotes it. */
+  default Optional<String> whyImpossible(S state, Call call) {
+    return Optional.empty();
+  }
 
   /**
    * Whether a step depends on who calls, as for a lock with an owner. If so, the argument of each

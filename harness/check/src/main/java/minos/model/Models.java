@@ -4,11 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in models by name. */
 public final class Models {
+  private static final Set<Class<?>> BUILT_IN =
+      all().stream().map(Object::getClass).collect(Collectors.toUnmodifiableSet());
+
   private Models() {}
 
   /** All models, the simplest first. */
@@ -32,7 +36,9 @@ public final class Models {
   }
 
   public static boolean isBuiltIn(Model<?> model) {
-    return all().stream().anyMatch(model.getClass()::isInstance);
+    return model instanceof DerivedModel<?> derived
+        ? isBuiltIn(derived.model())
+        : BUILT_IN.contains(model.getClass());
   }
 
   /** A description of each model, by its name. */

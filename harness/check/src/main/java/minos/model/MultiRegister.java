@@ -31,6 +31,15 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     this.nilReads = nilReads;
   }
 
+  /** As given to the constructor. */
+  public @Nullable Object initialValue() {
+    return initial.orElse(null);
+  }
+
+  public NilReads nilReads() {
+    return nilReads;
+  }
+
   /** A copy with another initial value of each register. */
   public MultiRegister startingWith(Object value) {
     return new MultiRegister(value, nilReads);

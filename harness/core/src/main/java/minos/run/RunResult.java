@@ -1,9 +1,9 @@
 package minos.run;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.check.Counts;
 import minos.cluster.ServerExit;
 import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
@@ -52,17 +52,6 @@ public record RunResult(
       List<ServerExit> exits, Optional<String> overload, long takeoverNanos, boolean haveLeaders) {
     public List<String> deaths() {
       return exits.stream().map(ServerExit::sentence).toList();
-    }
-  }
-
-  /** Numbers of operations by outcome. */
-  public record Counts(long begun, long ok, long fail, long info) {
-    public static Counts total(Collection<Counts> all) {
-      return all.stream()
-          .reduce(
-              new Counts(0, 0, 0, 0),
-              (a, b) ->
-                  new Counts(a.begun + b.begun, a.ok + b.ok, a.fail + b.fail, a.info + b.info));
     }
   }
 

@@ -2,6 +2,7 @@ package minos.run;
 
 import java.util.List;
 import java.util.Optional;
+import minos.check.Counts;
 
 /**
  * The current state of a run, reported about once a second and when a phase ends.
@@ -15,7 +16,7 @@ import java.util.Optional;
 public record RunStatus(
     RunResult.Phase phase,
     long nanos,
-    RunResult.Counts counts,
+    Counts counts,
     long endedLastSecond,
     List<String> faults,
     Optional<String> leader) {}

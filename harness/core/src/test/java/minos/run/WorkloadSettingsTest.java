@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import minos.check.Counts;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.run.trust.AvailabilityCheck;
@@ -65,7 +66,7 @@ class WorkloadSettingsTest {
 
   @Test
   void make_a_run_invalid_in_which_too_few_operations_succeed() {
-    RunResult.Counts operations = new RunResult.Counts(2000, 1997, 1, 2);
+    Counts operations = new Counts(2000, 1997, 1, 2);
 
     Verdict verdict = AvailabilityCheck.of(operations, 1);
 
@@ -78,7 +79,7 @@ class WorkloadSettingsTest {
 
   @Test
   void name_the_required_share_as_users_write_it() {
-    Verdict verdict = AvailabilityCheck.of(new RunResult.Counts(100, 1, 99, 0), 0.07);
+    Verdict verdict = AvailabilityCheck.of(new Counts(100, 1, 99, 0), 0.07);
 
     assertEquals(
         List.of("Only 1 of 100 operations succeeded (1.00 %), but the test requires 7.00 %."),

@@ -1,6 +1,7 @@
 package minos.cli.check;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -184,6 +185,7 @@ public final class CheckCommand implements Callable<Integer> {
     CheckResultPrinter printer = printer(targets.size() == 1);
     InputCheck each = new InputCheck(extensions, results, histories, checkers, witness, printer);
     List<Integer> codes = new ArrayList<>();
+    boolean isInDoubt = false;
     for (CheckInput target : targets) {
       try {
         codes.add(each.check(target));
@@ -192,6 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
       } catch (FileAccessException e) {
         codes.add(printer.printFailure(target.name(), e, ExitCode.FAILED));
       } catch (HistoryChecker.CheckersDisagree e) {
+        isInDoubt = true;
         codes.add(printer.printDisagreement(target.name(), e));
       }
     }
@@ -204,7 +207,11 @@ public final class CheckCommand implements Callable<Integer> {
           "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
               .formatted(codes.size(), valid, violated, unknown, others));
     }
-    return Collections.max(codes, Comparator.comparingInt(BEST_FIRST::indexOf));
+    // One damaged run in a folder must not hide the violation of another.
+    boolean areFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
+    return areFolders && !isInDoubt && codes.contains(ExitCode.INVALID)
+        ? ExitCode.INVALID
+        : Collections.max(codes, Comparator.comparingInt(BEST_FIRST::indexOf));
   }
 
   private List<CheckInput> targets() throws BadArguments, FileAccessException {

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import minos.check.Counts;
 import minos.check.Limits;
+import minos.check.SuccessRate;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.online.LinearizabilityViolation;
 import minos.cli.check.input.CheckInput;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
-import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.history.Op;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.OpStream;
 import minos.model.Model;
+import minos.recorded.HistoryTrustCheck;
 import minos.report.statistics.OperationCounts;
-import minos.run.RunResult;
-import minos.run.trust.SuccessRate;
 import minos.time.RealTime;
 import picocli.CommandLine.Option;
 
@@ -64,7 +64,7 @@ final class FollowOption {
             .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
             .orElseGet(check::close);
     SuccessRate successes = new SuccessRate(counts(seen), errors);
-    RunResult.Counts total = successes.total();
+    Counts total = successes.total();
     return new Outcome(
         new OperationCounts(total.ok(), total.fail(), total.info(), check.objects()),
         new CheckResult(HistoryTrustCheck.of(verdict, successes), clock.nanos() - begin, ""),
@@ -82,13 +82,13 @@ final class FollowOption {
   /**
    * Counts the operations by name; those that neither succeeded nor failed count as indeterminate.
    */
-  private static Map<String, RunResult.Counts> counts(Map<String, Map<Op.Type, Long>> seen) {
-    Map<String, RunResult.Counts> counts = new TreeMap<>();
+  private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> seen) {
+    Map<String, Counts> counts = new TreeMap<>();
     seen.forEach((f, types) -> {
       long begun = types.getOrDefault(Op.Type.INVOKE, 0L);
       long ok = types.getOrDefault(Op.Type.OK, 0L);
       long fail = types.getOrDefault(Op.Type.FAIL, 0L);
-      counts.put(f, new RunResult.Counts(begun, ok, fail, begun - ok - fail));
+      counts.put(f, new Counts(begun, ok, fail, begun - ok - fail));
     });
     return counts;
   }

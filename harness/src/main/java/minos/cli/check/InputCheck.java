@@ -1,33 +1,32 @@
 package minos.cli.check;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Verdict;
-import minos.check.anomaly.transaction.TransactionSteps;
 import minos.cli.BadArguments;
 import minos.cli.HistoryLoader;
 import minos.cli.InstalledExtensions;
-import minos.cli.check.choice.AssumedModel;
-import minos.cli.check.choice.ChosenChecker;
-import minos.cli.check.infer.IgnoredResults;
-import minos.cli.check.infer.JepsenTest;
-import minos.cli.check.infer.UnusedInput;
 import minos.cli.check.input.CheckInput;
-import minos.cli.check.input.FilePerClientFolder;
-import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
-import minos.cli.check.verdict.HistoryChecker.CheckersDisagree;
-import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.cli.check.verdict.ViolationHints;
 import minos.cli.options.ResultsOption;
 import minos.history.Columns;
+import minos.history.read.FilePerClientFolder;
 import minos.history.read.LoadedHistory;
+import minos.outcome.Headline;
 import minos.outcome.Outcome;
+import minos.recorded.AmbiguousModelCheck;
+import minos.recorded.AssumedModel;
+import minos.recorded.ChosenChecker;
+import minos.recorded.HistoryTrustCheck;
+import minos.recorded.RecordedHistory;
+import minos.recorded.UncheckableHistoryException;
+import minos.recorded.infer.JepsenTest;
+import minos.recorded.infer.UnusedInput;
 import minos.report.statistics.OperationCounts;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -36,7 +35,6 @@ import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.trust.SuccessRate;
 
 /** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
 record InputCheck(
@@ -48,18 +46,17 @@ record InputCheck(
     CheckResultPrinter printer) {
 
   /** Returns the exit code for this input. */
-  int check(CheckInput target) throws BadArguments, FileAccessException, CheckersDisagree {
+  int check(CheckInput target) throws BadArguments, FileAccessException {
     return switch (target) {
       case CheckInput.RecordedRun run -> checkRun(RunFolder.open(results.folder(), run.name()));
       case CheckInput.HistoryFile recorded -> {
         if (!Files.exists(recorded.file())) {
           throw new BadArguments("cannot read " + recorded.file() + ": no such file");
         }
-        Optional<Path> whole = FilePerClientFolder.wholeOf(recorded.file());
-        if (whole.isPresent()) {
-          throw new BadArguments(
-              "%s has the operations of one client only; check the clients together: %s"
-                  .formatted(recorded.file(), whole.get()));
+        Optional<String> lack =
+            FileAccessException.readOrThrow(recorded.file(), FilePerClientFolder::whyNotAlone);
+        if (lack.isPresent()) {
+          throw new BadArguments(lack.get());
         }
         yield checkLoaded(target, histories.load(recorded.file()));
       }
@@ -69,14 +66,12 @@ record InputCheck(
   }
 
   private int checkLoaded(CheckInput input, LoadedHistory loaded)
-      throws BadArguments, FileAccessException, CheckersDisagree {
+      throws BadArguments, FileAccessException {
     String name = input.name();
     printer.warn(loaded.warnings());
     Columns columns = loaded.columns();
-    Optional<String> lack = UnusedInput.noValues(columns);
-    if (lack.isPresent()) {
-      throw new BadArguments(name + ": " + lack.get());
-    }
+    RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
+    requireValues(name, history);
     UnusedInput.fields(columns, histories.names())
         .ifPresent(unused -> warn(name, Stream.of(unused)));
     JepsenTest test =
@@ -87,34 +82,17 @@ record InputCheck(
     if (!printer.showsDetails()) {
       choices = choices.stream().map(ChosenChecker::brief).toList();
     }
+    HistoryChecker.Checks checks = new HistoryChecker.Checks(checkers, name, columns);
     AmbiguousModelCheck.Result decision =
-        AmbiguousModelCheck.check(checkers, name, columns, choices);
+        history.check(choices, checkers.options().needsCompletions(), checks);
     if (decision.isDecided()) {
-      writeWitness(columns, decision.choice().checker(), decision.checkResult().verdict());
+      writeWitness(columns, decision.choice().checker(), checks.firstVerdict());
     } else if (witness.isSet()) {
       printer.console().complain("--witness needs --model, since several models fit");
     }
-    SuccessRate successes = SuccessRate.of(columns);
-    warn(name, successes.neverSucceeded());
-    AssumedModel model = decision.choice().model();
-    warn(name, UnusedInput.missingValues(columns, model.name()).stream());
-    if (decision.isDecided() && choices.size() == 1) {
-      warn(
-          name,
-          new IgnoredResults(columns)
-              .ofModel(model.name()).stream()
-                  .map(what ->
-                      "the model %s %s; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
-                          .formatted(model.name(), what)));
-    }
-    boolean countsEnds =
-        checkers.options().needsCompletions() || model.source() == AssumedModel.Source.WORKLOAD;
-    TransactionSteps steps = new TransactionSteps(columns);
+    warn(name, history.warnings(choices, decision).stream());
     CheckResult checkResult =
-        hinted(decision, columns, test)
-            .with(verdict -> HistoryTrustCheck.of(verdict, successes))
-            .with(verdict -> HistoryTrustCheck.ofSteps(verdict, steps))
-            .with(verdict -> HistoryTrustCheck.without(loaded.omissions(), verdict, countsEnds));
+        hinted(checks.resultWith(decision.verdict()), decision.choice(), columns, test);
     return printer.print(
         name,
         decision.choice(),
@@ -124,17 +102,25 @@ record InputCheck(
         checkResult.beside(test.results()));
   }
 
-  /** Adds hints to a violation, unless they would not be shown. */
-  private CheckResult hinted(
-      AmbiguousModelCheck.Result decision, Columns columns, JepsenTest test) {
-    return printer.showsDetails()
-        ? new ViolationHints(columns, decision.choice(), test, checkers.options().limits())
-            .addTo(decision.checkResult())
-        : decision.checkResult();
+  private void requireValues(String name, RecordedHistory history) throws BadArguments {
+    try {
+      if (!checkers.options().hasOwnModel()) {
+        history.requireValues();
+      }
+    } catch (UncheckableHistoryException e) {
+      throw new BadArguments(name + ": " + e.getMessage());
+    }
   }
 
-  private int checkRun(RunFolder folder)
-      throws BadArguments, FileAccessException, CheckersDisagree {
+  /** Adds hints to a violation, unless they would not be shown. */
+  private CheckResult hinted(
+      CheckResult result, ChosenChecker choice, Columns columns, JepsenTest test) {
+    return printer.showsDetails()
+        ? new ViolationHints(columns, choice, test, checkers.options().limits()).addTo(result)
+        : result;
+  }
+
+  private int checkRun(RunFolder folder) throws BadArguments, FileAccessException {
     RunInfo info = RunInfo.read(folder);
     if (!Files.exists(folder.history())) {
       throw new BadArguments(
@@ -154,14 +140,19 @@ record InputCheck(
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
-    ChosenChecker choice = ChosenChecker.ofRun(workload, own);
+    ChosenChecker choice =
+        new ChosenChecker(
+            own,
+            new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
+            Headline.property(own.name()));
     CheckResult checkResult;
     if (checkers.options().overridesRun() || checkers.options().asksKnossos()) {
+      HistoryChecker.Checks checks = new HistoryChecker.Checks(checkers, name, columns);
       AmbiguousModelCheck.Result decision =
           AmbiguousModelCheck.check(
-              checkers, name, columns, checkers.options().checkersForRun(name, columns, own));
+              checks, columns, checkers.options().checkersForRun(name, columns, own));
       choice = decision.choice();
-      checkResult = hinted(decision, columns, JepsenTest.NONE);
+      checkResult = hinted(checks.resultWith(decision.verdict()), choice, columns, JepsenTest.NONE);
     } else {
       checkResult = checkers.byMinos(columns, choice.checker());
     }

@@ -12,7 +12,7 @@ import minos.model.Model;
 /**
  * Checks operations as they arrive, with the same result as a check of the whole history. Only the
  * whole history shows whether keys initially hold the empty text (see {@link
- * minos.cli.check.infer.ModelInference#beginsWithEmptyText}), so a stream of key-values is checked
+ * minos.recorded.infer.ModelInference#beginsWithEmptyText}), so a stream of key-values is checked
  * both ways until it shows.
  */
 final class StreamChecker {

@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import minos.check.Budget;
+import minos.check.Limits;
 import minos.check.Validity;
-import minos.check.Verdict;
-import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.BruteForce;
 import minos.check.linear.SampleHistory;
-import minos.cli.BadArguments;
-import minos.cli.check.choice.CheckOptions;
-import minos.cli.check.infer.JepsenTest;
-import minos.cli.check.verdict.AmbiguousModelCheck;
-import minos.cli.check.verdict.HistoryChecker;
-import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.history.Columns;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.read.HistoryReader;
+import minos.history.read.event.MissingEventCounts;
 import minos.history.write.JsonLines;
 import minos.model.Models;
+import minos.recorded.AmbiguousModelCheck;
+import minos.recorded.CheckerChoice;
+import minos.recorded.RecordedHistory;
+import minos.recorded.UncheckableHistoryException;
+import minos.recorded.infer.JepsenTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -227,20 +227,17 @@ class InferredVerdictTest {
   }
 
   private static Optional<String> modelIfValid(History history, JepsenTest test) throws Exception {
-    CheckOptions options = new CheckOptions();
     Columns columns = Columns.of(history);
     try {
       AmbiguousModelCheck.Result result =
-          AmbiguousModelCheck.check(
-              new HistoryChecker(options, Optional.empty()),
-              "h",
-              columns,
-              options.checkersForHistory("h", columns, test));
-      Verdict verdict =
-          HistoryTrustCheck.ofSteps(result.checkResult().verdict(), new TransactionSteps(columns));
+          new RecordedHistory(columns, MissingEventCounts.NONE)
+              .check(
+                  CheckerChoice.byDefault().inferred(columns, test),
+                  false,
+                  it -> it.checker().check(columns, new Budget(Limits.DEFAULT, System::nanoTime)));
       return Optional.of(result.choice().model().name())
-          .filter(model -> verdict.validity() == Validity.VALID);
-    } catch (BadArguments noModelFits) {
+          .filter(model -> result.verdict().validity() == Validity.VALID);
+    } catch (UncheckableHistoryException noModelFits) {
       return Optional.empty();
     }
   }

@@ -9,22 +9,19 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.linear.Linearizability;
 import minos.check.linear.SampleHistory;
-import minos.cli.check.choice.CheckOptions;
-import minos.cli.check.infer.JepsenTest;
-import minos.cli.check.infer.ModelInference;
-import minos.cli.check.verdict.AmbiguousModelCheck;
-import minos.cli.check.verdict.HistoryChecker;
 import minos.history.Columns;
 import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import minos.history.write.JsonLines;
+import minos.library.HistoryCheck;
 import minos.model.FifoQueue;
 import minos.model.Model;
+import minos.recorded.infer.JepsenTest;
+import minos.recorded.infer.ModelInference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -152,13 +149,7 @@ class ModelInferenceTest {
   }
 
   private static Validity verdict(Columns columns) throws Exception {
-    CheckOptions judging = new CheckOptions();
-    HistoryChecker judges = new HistoryChecker(judging, Optional.empty());
-    return AmbiguousModelCheck.check(
-            judges, "h", columns, judging.checkersForHistory("h", columns, JepsenTest.NONE))
-        .checkResult()
-        .verdict()
-        .validity();
+    return HistoryCheck.of(columns.history()).verdict().validity();
   }
 
   private static String text(SampleHistory random) {

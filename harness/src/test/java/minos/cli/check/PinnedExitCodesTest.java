@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import minos.check.Verdict;
+import minos.cli.ExitCode;
 import minos.cli.TestCommandLine;
+import minos.library.HistoryCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -52,6 +55,30 @@ class PinnedExitCodesTest {
         });
 
     assertEquals(List.of(), changed);
+  }
+
+  @Test
+  void is_the_verdict_of_the_library() throws IOException {
+    Map<String, Integer> codes = pinned();
+    codes.keySet().removeIf(file -> !Files.exists(Path.of(file)));
+
+    assertEquals(
+        List.of(),
+        codes.entrySet().stream()
+            .filter(it -> codeByLibrary(Path.of(it.getKey())) != it.getValue())
+            .toList());
+  }
+
+  /** Where no model fits, the command asks for an option, and the library says unknown. */
+  private static int codeByLibrary(Path file) {
+    try {
+      Verdict verdict = HistoryCheck.of(file).verdict();
+      return verdict.checker().equals("recording")
+          ? ExitCode.BAD_ARGUMENTS
+          : ExitCode.of(verdict.validity());
+    } catch (IOException e) {
+      return ExitCode.BAD_ARGUMENTS;
+    }
   }
 
   @Test

@@ -22,6 +22,14 @@ class ReportedHistoriesTest {
       quoteCharacter = '`',
       value = {
         "list-read-three-times-over/history.edn | 1 | duplicate-elements",
+        "run-that-crashed-in-setup/store | 1 | 1 violated, 1 unknown",
+        "run-that-crashed-in-setup/store/demo/20240101T100000.000Z | 2 | before its first"
+            + " operation",
+        "--consistency strict-serializable blames-a-later-write/history.edn | 1 | began after the"
+            + " read had ended",
+        "several-registers-began-with-0/history.edn | 1 | add --initial a=0,b=0",
+        "--initial a=0,b=0 several-registers-began-with-0/history.edn | 0 | 4 ops",
+        "log-as-json/jepsen.log | 1 | stale read",
         "maelstrom-echo | 0 | echo (inferred",
         "--checks echo maelstrom-echo | 0 | results.edn agrees",
         "maelstrom-broadcast | 0 | set-full (inferred",

@@ -1,43 +1,46 @@
 package minos.external;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import minos.history.write.JsonLines;
 import minos.model.Call;
 import minos.model.ExternalModel;
+import minos.model.Next;
+import minos.model.NondeterministicModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model that asks a program for each step. The program keeps no state, so it is ended when nobody
- * needs it, and started again. Thread-safe.
+ * A model that asks a program for its steps, and remembers the answers. Thread-safe.
  *
- * <p>States are JSON with sorted keys, so that equal states are equal texts.
+ * <p>States are JSON with sorted keys, so that equal states are equal strings.
  */
-public final class ProgramModel implements ExternalModel<String> {
-  private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final long IDLE_SECONDS = 3;
-
-  /** The search asks for many steps again. */
-  private static final long REMEMBERED_CHARACTERS_MAX = 1L << 24;
+public final class ProgramModel
+    implements NondeterministicModel<String>, ExternalModel<Set<String>> {
+  private static final String INITIAL = "null";
+  private static final String IMPOSSIBLE = "impossible";
+  private static final long REMEMBERED_CHARACTERS_MAX = 1L << 25;
 
   private final String name;
   private final UserProgram program;
-  private final Map<String, Optional<String>> answers = new HashMap<>();
-  private long remembered;
-  private @Nullable RunningUserProgram running;
-  private @Nullable Future<?> idle;
+  private final ModelProcess<Next<String>> process;
+  private final Map<String, Next<String>> byRequest = new HashMap<>();
+  private final Map<String, Next<String>> byAnswer = new HashMap<>();
 
-  /** Kept, since a program that hangs would cost its time limit for each object. */
-  private @Nullable String failure;
+  /** The end of a request; the search asks about each call in many states. */
+  private final IdentityHashMap<Call, String> printedCalls = new IdentityHashMap<>();
+
+  private long remembered;
 
   public ProgramModel(String name, UserProgram program) {
     this.name = name;
     this.program = program;
+    this.process = new ModelProcess<>(program, line -> byAnswer.computeIfAbsent(line, this::parse));
   }
 
   @Override
@@ -46,8 +49,8 @@ public final class ProgramModel implements ExternalModel<String> {
   }
 
   @Override
-  public String initial() {
-    return "null";
+  public Set<String> initial() {
+    return Set.of(INITIAL);
   }
 
   @Override
@@ -56,97 +59,87 @@ public final class ProgramModel implements ExternalModel<String> {
   }
 
   @Override
-  public synchronized Optional<String> step(String state, Call call) {
+  public synchronized Next<String> next(String state, Call call) {
+    String request = request(state, call);
+    Next<String> known = byRequest.get(request);
+    return known != null ? known : ask(List.of(request)).getFirst();
+  }
+
+  @Override
+  public synchronized void prefetch(Set<String> states, List<Call> calls) {
+    List<String> requests = new ArrayList<>();
+    for (String state : states) {
+      for (Call call : calls) {
+        requests.add(request(state, call));
+      }
+    }
+    requests.removeIf(byRequest::containsKey);
+    List<Next<String>> unused = ask(requests);
+  }
+
+  private List<Next<String>> ask(List<String> requests) {
+    List<Next<String>> answers = process.ask(requests);
+    for (int i = 0; i < requests.size(); i++) {
+      byRequest.put(requests.get(i), answers.get(i));
+      remembered += requests.get(i).length();
+    }
+    return answers;
+  }
+
+  private String request(String state, Call call) {
+    if (remembered > REMEMBERED_CHARACTERS_MAX) {
+      List.of(byRequest, byAnswer, printedCalls).forEach(Map::clear);
+      remembered = 0;
+    }
+    return "{\"state\":" + state + printedCalls.computeIfAbsent(call, this::print);
+  }
+
+  private String print(Call call) {
     // Operations that are tried out before a run have no process yet.
     Call.ByProcess by =
         call.argument() instanceof Call.ByProcess given
             ? given
             : new Call.ByProcess(0, call.argument());
-    String request =
-        "{\"state\":%s,\"process\":%s,\"f\":%s,\"value\":%s%s}"
-            .formatted(
-                state,
-                by.process(),
-                JsonLines.value(call.f()),
-                JsonLines.value(by.argument()),
-                call.known() ? ",\"result\":" + JsonLines.value(call.result()) : "");
-    if (remembered > REMEMBERED_CHARACTERS_MAX) {
-      answers.clear();
-      remembered = 0;
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("process", (long) by.process());
+    fields.put("f", call.f());
+    fields.put("value", by.argument());
+    if (call.known()) {
+      fields.put("result", call.result());
     }
-    return answers.computeIfAbsent(request, this::ask);
+    String printed = "," + JsonLines.value(fields).substring(1);
+    remembered += printed.length();
+    return printed;
   }
 
-  private Optional<String> ask(String request) {
-    if (failure != null) {
-      throw new IllegalArgumentException(failure);
+  private Next<String> parse(String line) {
+    Object answer = program.value(line);
+    if (IMPOSSIBLE.equals(answer)) {
+      return Next.impossible("");
     }
-    if (idle != null) {
-      idle.cancel(false);
+    Map<?, ?> field = answer instanceof Map<?, ?> map && map.size() == 1 ? map : Map.of();
+    if (field.containsKey("state")) {
+      return Next.state(JsonLines.value(field.get("state")));
     }
-    remembered += request.length();
-    try {
-      running = running == null ? program.start() : running;
-      return state(
-          running.within(
-              LIMIT,
-              request,
-              it -> {
-                it.write(request);
-                it.flush();
-                return it.readAnswer();
-              }));
-    } catch (IllegalArgumentException e) {
-      failure = e.getMessage();
-      finish();
-      throw e;
-    } finally {
-      // On a thread of its own, since the timer must not wait for a step that it has to end.
-      idle =
-          RunningUserProgram.TIMERS.schedule(
-              () -> Thread.startVirtualThread(this::finish), IDLE_SECONDS, TimeUnit.SECONDS);
+    if (field.get("states") instanceof List<?> states) {
+      return Next.anyOf(states.stream().map(JsonLines::value).toList());
     }
-  }
-
-  private Optional<String> state(String line) {
-    JsonNode answer = program.json(line);
-    if ("impossible".equals(answer.textValue())) {
-      return Optional.empty();
+    if (field.get(IMPOSSIBLE) instanceof String reason) {
+      return Next.impossible(reason);
     }
-    if (!answer.has("state") || answer.size() > 1) {
-      throw program.wrongLine(line, "not {\"state\": ...} or \"impossible\"");
-    }
-    return Optional.of(JsonLines.value(UserProgram.value(answer.get("state"))));
+    throw program.wrongLine(
+        line,
+        "not {\"state\": ...} or \"impossible\", nor {\"states\": [...]} or {\"impossible\":"
+            + " \"why\"}");
   }
 
   @Override
-  public synchronized Optional<String> failure() {
-    finish();
-    return Optional.ofNullable(failure);
-  }
-
-  /**
-   * Ends the program. Answers do not name their request, so only the end of its output shows
-   * whether it wrote a line too many, after which each answer was taken for that of another step.
-   */
-  private synchronized void finish() {
-    if (running == null) {
-      return;
-    }
-    try (RunningUserProgram ending = running) {
-      if (failure == null && ending.hasMoreLines(LIMIT)) {
-        failure =
-            program.title()
-                + " wrote more lines than it was asked for; answer each line with exactly one, and"
-                + " log to standard error";
-      }
-    } finally {
-      running = null;
-    }
+  public Optional<String> failure() {
+    return process.finish();
   }
 
   @Override
-  public String describe(String state) {
-    return state.equals(initial()) ? "nil" : UserProgram.quoted(state);
+  public String describeOne(String state) {
+    return state.equals(INITIAL) ? "nil" : UserProgram.quoted(state);
   }
 }

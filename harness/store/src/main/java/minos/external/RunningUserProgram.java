@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import minos.local.LocalProgram;
 import minos.text.CrashReasonFinder;
 
@@ -20,13 +22,26 @@ import minos.text.CrashReasonFinder;
 final class RunningUserProgram implements AutoCloseable {
   static final ScheduledExecutorService TIMERS = timers();
 
+  private static final long TICK_MILLIS = 250;
   private static final int LINE_MAX = 1 << 24;
   private static final int ERRORS_MAX = 1 << 14;
 
   private final UserProgram program;
   private final Process process;
-  private final BufferedReader output;
+  private final Reader output;
   private final CompletableFuture<String> errors = new CompletableFuture<>();
+
+  /** Until the limit of an exchange. A timer for each would take longer than most exchanges. */
+  private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
+
+  private final Future<?> watchdog;
+  private volatile boolean isLate;
+
+  /** {@link BufferedReader#readLine} has no limit, and its single characters are slow. */
+  private final char[] buffer = new char[1 << 13];
+
+  private int next;
+  private int filled;
 
   /** What to write to the program, and how to read its answer. */
   interface Exchange<T> {
@@ -36,8 +51,17 @@ final class RunningUserProgram implements AutoCloseable {
   RunningUserProgram(UserProgram program, Process process) {
     this.program = program;
     this.process = process;
-    this.output = process.inputReader(StandardCharsets.UTF_8);
+    this.output = new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8);
     Thread.ofPlatform().daemon().name("errors of a program").start(this::keepErrors);
+    watchdog =
+        TIMERS.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    if (ticksLeft.decrementAndGet() < 0) {
+      isLate = true;
+      close();
+    }
   }
 
   private static ScheduledExecutorService timers() {
@@ -67,26 +91,18 @@ final class RunningUserProgram implements AutoCloseable {
    * @throws IllegalArgumentException if it ends before it has answered, or takes too long
    */
   <T> T within(Duration limit, String about, Exchange<T> exchange) {
-    AtomicBoolean isLate = new AtomicBoolean();
-    Future<?> timer =
-        TIMERS.schedule(
-            () -> {
-              isLate.set(true);
-              close();
-            },
-            limit.toMillis(),
-            TimeUnit.MILLISECONDS);
+    ticksLeft.set(limit.toMillis() / TICK_MILLIS);
     try {
       return exchange.with(this);
     } catch (IOException e) {
       throw program.failure(
-          isLate.get()
+          isLate
               ? "did not answer %s within %d s; does it flush its output?"
                   .formatted(UserProgram.quoted(about), limit.toSeconds())
               : "%s before it answered %s%s"
                   .formatted(fate(), UserProgram.quoted(about), lastError()));
     } finally {
-      timer.cancel(false);
+      ticksLeft.set(Long.MAX_VALUE);
     }
   }
 
@@ -118,14 +134,31 @@ final class RunningUserProgram implements AutoCloseable {
   /** The next line that is not blank; empty at the end of the output. */
   Optional<String> read() throws IOException {
     StringBuilder line = new StringBuilder();
-    for (int next = output.read();
-        next >= 0 && (next != '\n' || line.toString().isBlank());
-        next = output.read()) {
-      if (line.append((char) next).length() > LINE_MAX) {
+    while (fill()) {
+      int from = next;
+      while (next < filled && buffer[next] != '\n') {
+        next++;
+      }
+      if (line.append(buffer, from, next - from).length() > LINE_MAX) {
         throw program.failure("wrote a line of more than 16 MB");
+      }
+      if (next < filled) {
+        next++;
+        if (!line.toString().isBlank()) {
+          break;
+        }
       }
     }
     return Optional.of(line.toString().strip()).filter(text -> !text.isEmpty());
+  }
+
+  /** Waits until the buffer has a character; false at the end of the output. */
+  private boolean fill() throws IOException {
+    if (next >= filled) {
+      filled = output.read(buffer);
+      next = 0;
+    }
+    return filled > 0;
   }
 
   String readAnswer() throws IOException {
@@ -140,11 +173,10 @@ final class RunningUserProgram implements AutoCloseable {
         it -> {
           try {
             endInput();
-            int next = output.read();
-            while (next >= 0 && Character.isWhitespace(next)) {
-              next = output.read();
+            while (fill() && Character.isWhitespace(buffer[next])) {
+              next++;
             }
-            return next >= 0;
+            return next < filled;
           } catch (IOException e) { // It was killed at the limit, which is no mistake here.
             return false;
           }
@@ -160,6 +192,7 @@ final class RunningUserProgram implements AutoCloseable {
 
   @Override
   public void close() {
+    watchdog.cancel(false);
     LocalProgram.kill(process);
   }
 }

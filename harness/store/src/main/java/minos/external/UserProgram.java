@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import minos.history.JsonValueNormalizer;
+import minos.history.read.json.JsonOpParser;
 import minos.json.JsonTrees;
 import minos.local.LocalProgram;
 import minos.local.ProcessGroups;
@@ -56,5 +57,14 @@ public record UserProgram(String title, LocalProgram command) {
   /** Converts JSON to a value for the history. */
   public static @Nullable Object value(JsonNode node) {
     return JsonValueNormalizer.canonical(JsonTrees.value(node));
+  }
+
+  /** The same for a line. It does without Jackson's mapper, which is slow to load. */
+  @Nullable Object value(String line) {
+    try {
+      return JsonValueNormalizer.canonical(JsonOpParser.value(line));
+    } catch (IOException e) {
+      return value(json(line)); // which allows more, and has the message
+    }
   }
 }

@@ -144,7 +144,8 @@ class ProgramWorkloadTest {
         "input(); exit('no such account') | `exited with code 1 before it answered"
             + " {\"state\":null,\"process\":0,\"f\":\"read\",\"value\":null}: no such account`",
         "input(); print('hello') | wrote 'hello', which is not JSON; log to standard error",
-        "input(); print('{}') | `wrote '{}', not {\"state\": ...} or \"impossible\"`",
+        "input(); print('{}') | `wrote '{}', not {\"state\": ...} or \"impossible\", nor"
+            + " {\"states\": [...]} or {\"impossible\": \"why\"}`",
         "input(); input() | `did not answer"
             + " {\"state\":null,\"process\":0,\"f\":\"read\",\"value\":null} within 5 s; does it"
             + " flush its output?`",

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.check.Counts;
 import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.fault.FaultRecord;
-import minos.run.RunResult;
 import minos.store.ExecSystem;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
@@ -74,8 +74,7 @@ class DescribedServersRunTest {
     ProgramRun run = run(file, 1, "none");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    RunResult.Counts writes =
-        Objects.requireNonNull(run.result().operations().counts().get("write"));
+    Counts writes = Objects.requireNonNull(run.result().operations().counts().get("write"));
     assertTrue(writes.ok() > 0, run.result()::toString);
   }
 
@@ -93,7 +92,7 @@ class DescribedServersRunTest {
 
     ProgramRun run = run(file, 2, "none");
 
-    RunResult.Counts reads = Objects.requireNonNull(run.result().operations().counts().get("read"));
+    Counts reads = Objects.requireNonNull(run.result().operations().counts().get("read"));
     assertTrue(reads.ok() > 0, run.result()::toString);
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.check.Counts;
 import minos.check.Validity;
 import minos.cluster.Client;
 import minos.cluster.ClientContractViolationException;
@@ -20,7 +21,6 @@ import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
-import minos.run.RunResult;
 import minos.store.ExecSystem;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
@@ -77,8 +77,7 @@ class ExternalProgramClientTest {
     ProgramRun run = run(QUEUE.replace("TAKE", "queue.pop(0)"), "enqueue, dequeue", "queue");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    RunResult.Counts dequeues =
-        Objects.requireNonNull(run.result().operations().counts().get("dequeue"));
+    Counts dequeues = Objects.requireNonNull(run.result().operations().counts().get("dequeue"));
     assertTrue(dequeues.ok() > 0, run.result()::toString);
   }
 

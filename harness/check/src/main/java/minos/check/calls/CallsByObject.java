@@ -10,6 +10,7 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.RecordedProcess;
 import minos.model.Call;
+import minos.model.ExternalModel;
 import minos.model.Model;
 import minos.model.OneValue;
 import minos.model.OneValue.Deed;
@@ -133,7 +134,10 @@ public final class CallsByObject {
    */
   public static <S> boolean onlyReads(Model<S> model, Call call, Columns columns, int op) {
     try {
-      var unused = model.step(model.initial(), call);
+      // A program's failure names its request anyway, and each step there is expensive.
+      if (!(model instanceof ExternalModel)) {
+        var unused = model.step(model.initial(), call);
+      }
       return model.onlyReads(call);
     } catch (IllegalArgumentException e) {
       long index = columns.operation(op).invocation().index();

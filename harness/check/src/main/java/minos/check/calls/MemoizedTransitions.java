@@ -1,18 +1,22 @@
 package minos.check.calls;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import minos.history.DenseNumbering;
 import minos.model.Access;
 import minos.model.Call;
 import minos.model.Counter;
+import minos.model.ExternalModel;
 import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
 import minos.model.ListAppend;
 import minos.model.Model;
+import minos.model.Models;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
 import minos.model.Stack;
@@ -23,7 +27,7 @@ import minos.model.Stack;
  */
 final class MemoizedTransitions<S> implements StateTransitions {
   /** Estimated memory for one entry, on a 64-bit machine. */
-  private static final long MOVE_BYTES = 80;
+  private static final long MOVE_BYTES = 32;
 
   private static final long STATE_BYTES = 160;
   private static final long ELEMENT_BYTES = 16;
@@ -34,9 +38,14 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final boolean[] overwrites;
 
   private final TextsFoundByCalls texts;
-  private final Map<S, Integer> numbers = new HashMap<>();
+  private final Map<HashedState, Integer> numbers = new HashMap<>();
   private final List<S> states = new ArrayList<>();
-  private final Map<Long, Integer> known = new HashMap<>();
+  private final boolean isOpaque;
+  private final DenseNumbering moves = new DenseNumbering();
+
+  /** For each of the moves, the state after it. */
+  private int[] targets = new int[16];
+
   private final int initial;
   private long bytes;
 
@@ -52,6 +61,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     this.model = model;
     this.kinds = kinds;
     this.texts = texts;
+    this.isOpaque = !Models.isBuiltIn(model);
     this.onlyReads = new boolean[kinds.size()];
     this.overwrites = new boolean[kinds.size()];
     for (int kind = 0; kind < onlyReads.length; kind++) {
@@ -77,15 +87,55 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public int step(int state, int kind) {
-    long move = ((long) state << 32) | kind;
-    Integer next = known.get(move);
-    if (next == null) {
-      Optional<S> after = model.step(states.get(state), kinds.get(kind));
-      next = after.isPresent() ? number(after.get()) : ILLEGAL;
-      known.put(move, next);
-      bytes += MOVE_BYTES;
+    int known = moves.find(move(state, kind));
+    if (known >= 0) {
+      return targets[known];
     }
+    if (isOpaque && Thread.currentThread().isInterrupted()) {
+      throw new IllegalStateException("interrupted while checking");
+    }
+    S before = states.get(state);
+    S after = model.step(before, kinds.get(kind)).orElse(null);
+    int next = ILLEGAL;
+    if (after != null) {
+      next = after == before ? state : number(after); // saves the hash for most reads
+    }
+    if (moves.size() == targets.length) {
+      targets = Arrays.copyOf(targets, 2 * targets.length);
+    }
+    targets[moves.of(move(state, kind))] = next;
+    bytes += MOVE_BYTES;
     return next;
+  }
+
+  private static long move(int state, int kind) {
+    return ((long) state << 32) | kind;
+  }
+
+  @Override
+  public boolean isOpaque() {
+    return isOpaque;
+  }
+
+  @Override
+  public void prefetch(int state, int count, IntUnaryOperator wanted) {
+    if (model instanceof ExternalModel<S> external) {
+      List<Call> unknown = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        int kind = wanted.applyAsInt(i);
+        if (kind >= 0 && moves.find(move(state, kind)) < 0) {
+          unknown.add(kinds.get(kind));
+        }
+      }
+      if (unknown.size() > 1) {
+        external.prefetch(states.get(state), unknown);
+      }
+    }
+  }
+
+  @Override
+  public Optional<String> whyImpossible(int state, int kind) {
+    return model.whyImpossible(states.get(state), kinds.get(kind));
   }
 
   @Override
@@ -137,16 +187,6 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return bytes;
   }
 
-  private static int elements(Object state) {
-    return switch (state) {
-      case Collection<?> many -> many.size();
-      case Map<?, ?> many -> 4 * many.size();
-      case Optional<?> one -> one.map(MemoizedTransitions::elements).orElse(1);
-      case CharSequence text -> text.length();
-      default -> 1;
-    };
-  }
-
   S state(int number) {
     return states.get(number);
   }
@@ -164,10 +204,10 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   private int newNumber(S state) {
     return numbers.computeIfAbsent(
-        state,
-        is -> {
-          states.add(is);
-          bytes += STATE_BYTES + ELEMENT_BYTES * elements(is);
+        isOpaque ? HashedState.byContent(state) : HashedState.of(state),
+        hashed -> {
+          states.add(state);
+          bytes += STATE_BYTES + ELEMENT_BYTES * hashed.elements();
           return states.size() - 1;
         });
   }

@@ -1,6 +1,8 @@
 package minos.check.calls;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import minos.model.Call;
 import minos.model.Model;
 import minos.model.OneValue;
@@ -31,6 +33,22 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean observes(int kind);
 
   String describe(int state);
+
+  /** Whether they are those of a user's model, about which only its steps tell. */
+  default boolean isOpaque() {
+    return false;
+  }
+
+  /**
+   * Announces the steps of some kinds, for a model that computes several faster than each; negative
+   * kinds are skipped.
+   */
+  default void prefetch(int state, int count, IntUnaryOperator kinds) {}
+
+  /** The model's own reason for an {@link #ILLEGAL} step. */
+  default Optional<String> whyImpossible(int state, int kind) {
+    return Optional.empty();
+  }
 
   /** Whether some number stands for several states, of which {@link #describe} names one. */
   boolean mergesStates();

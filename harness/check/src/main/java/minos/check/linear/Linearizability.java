@@ -3,11 +3,11 @@ package minos.check.linear;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
+import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.calls.CallsByObject;
 import minos.check.proof.Witness;
-import minos.check.proof.WitnessCheck;
 import minos.check.search.SearchBudget;
 import minos.history.Columns;
 import minos.model.Model;
@@ -114,9 +114,12 @@ public final class Linearizability implements Checker {
       return Verdict.valid(name());
     }
     CallsByObject layout = new CallsByObject(model, columns);
-    return Verdicts.confirm(
-        model,
-        Verdict.of(name(), new ObjectCheckScheduler(layout, budget, threads, options).check()));
+    ObjectCheckScheduler scheduler = new ObjectCheckScheduler(layout, budget, threads, options);
+    Verdict verdict = Verdict.of(name(), scheduler.check());
+    // A model that is still busy would not answer in time.
+    return scheduler.isAbandoned() && verdict.validity() == Validity.UNKNOWN
+        ? verdict
+        : Verdicts.confirm(model, verdict);
   }
 
   /**
@@ -130,16 +133,6 @@ public final class Linearizability implements Checker {
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
     return new WitnessSearch(
             new CallsByObject(model, columns), object, searchBudget, options.onlySearch())
-        .order()
-        .map(order -> replayed(columns, new Witness(object, order)));
-  }
-
-  private Witness replayed(Columns columns, Witness witness) {
-    Optional<String> objection = new WitnessCheck(model, columns).objection(witness);
-    if (objection.isPresent()) {
-      throw new IllegalStateException(
-          "internal error: the order that was found is wrong: " + objection.get());
-    }
-    return witness;
+        .verified();
   }
 }

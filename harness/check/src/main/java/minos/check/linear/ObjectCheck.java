@@ -15,6 +15,7 @@ import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
+import minos.check.refute.OpaqueRefutation;
 import minos.check.refute.RefutationFinder;
 import minos.check.refute.ValueOriginFinder;
 import minos.check.search.LinearizationSearch;
@@ -24,18 +25,10 @@ import minos.check.special.FirstContradictionFinder;
 import minos.check.special.OrderFinder;
 import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.collection.ElementwiseSetSearch;
-import minos.check.special.lock.FencedLockAlgorithm;
-import minos.check.special.register.RepeatedValueAlgorithm;
 import minos.check.special.register.ZoneCheck;
 import minos.check.special.register.ZoneRefutation;
 import minos.history.Columns;
 import minos.history.Operation;
-import minos.model.Elements;
-import minos.model.EtcdStore;
-import minos.model.FencedLock;
-import minos.model.GuidedEtcdStore;
-import minos.model.Model;
-import minos.model.OneValue;
 
 /**
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
@@ -54,40 +47,28 @@ record ObjectCheck(
 
   Verdict check() {
     try {
-      Optional<Verdict> verdict =
-          options.onlySearch() ? Optional.empty() : bySpecializedAlgorithm();
-      return verdict.isPresent() ? verdict.get() : bySearch();
+      ObjectAlgorithm algorithm = ObjectAlgorithm.of(layout, key, options.onlySearch());
+      Verdict verdict = by(algorithm);
+      return verdict.validity() == Validity.VALID
+              && !options.acceptsUnread()
+              && !algorithm.observes()
+          ? Verdict.unknown(name, "Not checked: no completed operation observed the state.")
+          : verdict;
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
-  /**
-   * Checks the object with a specialized algorithm; empty if there is none, or if the calls do not
-   * meet its conditions.
-   */
-  private Optional<Verdict> bySpecializedAlgorithm() {
-    if (layout.model() instanceof OneValue) {
-      Optional<RegisterCalls> values = layout.valueCalls(key);
-      return values.isPresent()
-          ? Optional.of(byValues(values.get()))
-          : layout.textCalls(key).map(this::byTexts);
-    }
-    if (layout.model() instanceof Elements) {
-      return ElementwiseSetSearch.of(layout.callsWithoutUnknown(key, "contains"))
-          .map(this::byElements);
-    }
-    if (layout.model() instanceof EtcdStore) {
-      return Optional.of(byRevisions());
-    }
-    if (layout.model() instanceof FencedLock) {
-      return FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read")).map(this::byLock);
-    }
-    return SpecializedAlgorithms.of(layout, key).map(this::specially);
-  }
-
-  private boolean mustObserve() {
-    return !options.acceptsUnread();
+  private Verdict by(ObjectAlgorithm algorithm) {
+    return switch (algorithm) {
+      case ObjectAlgorithm.Zones it -> byZones(it.values(), it.zones());
+      case ObjectAlgorithm.Appends it -> byTexts(it.values(), it.zones());
+      case ObjectAlgorithm.Scheduling it -> byOrders(it.finder(), it.input());
+      case ObjectAlgorithm.Elementwise it -> byElements(it.parts());
+      case ObjectAlgorithm.Revisions it -> byRevisions(it.guided());
+      case ObjectAlgorithm.Specialized it -> specially(it.algorithm());
+      case ObjectAlgorithm.Search it -> searched(it.input());
+    };
   }
 
   private Verdict invalid() {
@@ -107,23 +88,6 @@ record ObjectCheck(
         name,
         found.explained(
             layout.model(), () -> layout.operations(key).mapToObj(columns::operation).toList()));
-  }
-
-  private Verdict byValues(RegisterCalls values) {
-    if (mustObserve() && !values.observes()) {
-      return unobserved();
-    }
-    Optional<ZoneCheck> zones = ZoneCheck.of(values);
-    return zones.isPresent()
-        ? byZones(values, zones.get())
-        : RepeatedValueAlgorithm.of(values)
-            .map(finder -> byOrders(finder, values.searchInput()))
-            .orElseGet(() -> searched(values.searchInput()));
-  }
-
-  private Verdict byLock(OrderFinder finder) {
-    SearchInput input = layout.searchInput(key);
-    return mustObserve() && !input.observes() ? unobserved() : byOrders(finder, input);
   }
 
   /**
@@ -152,11 +116,7 @@ record ObjectCheck(
    * explanation for people has to name appends, so the search looks for it; if that takes too long,
    * the verdict only names the operations.
    */
-  private Verdict byTexts(RegisterCalls texts) {
-    if (mustObserve() && !texts.observes()) {
-      return unobserved();
-    }
-    Optional<ZoneCheck> zones = ZoneCheck.of(texts);
+  private Verdict byTexts(RegisterCalls texts, Optional<ZoneCheck> zones) {
     SearchInput input = texts.searchInput();
     boolean isValid =
         zones.isPresent()
@@ -182,22 +142,14 @@ record ObjectCheck(
   }
 
   /** Searches with what the revisions tell. That decides, but only the plain search explains. */
-  private Verdict byRevisions() {
-    Calls all = layout.searchInput(key).calls();
-    Model<?> guided =
-        new GuidedEtcdStore(
-            Arrays.stream(all.op())
-                .mapToObj(op -> CallsByObject.call(layout.columns(), op))
-                .toList());
-    SearchInput input = new CallsByObject(guided, layout.columns()).searchInput(key);
+  private Verdict byRevisions(SearchInput input) {
     return switch (LinearizationSearch.search(input.calls(), input.steps(), budget)) {
-      case SearchResult.Explained() ->
-          mustObserve() && !input.observes() ? unobserved() : Verdict.valid(name);
+      case SearchResult.Explained() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused ->
           explainedOr(
-              all.size(),
+              input.calls().size(),
               () ->
                   noOrder(
                       input.calls().operation(refused.call()),
@@ -230,9 +182,7 @@ record ObjectCheck(
   }
 
   private Verdict byElements(ElementwiseSetSearch parts) {
-    if (mustObserve() && !parts.observes()) {
-      return unobserved();
-    }
+
     ElementwiseSetSearch.Answer answer = parts.check(budget);
     return answer
         .refuted()
@@ -242,9 +192,7 @@ record ObjectCheck(
   }
 
   private Verdict specially(SpecializedAlgorithm special) {
-    if (mustObserve() && !special.observes()) {
-      return unobserved();
-    }
+
     Calls calls = special.calls();
     Optional<SpecializedAlgorithm.Contradiction> clash =
         special.contradiction(calls.events().length - 1);
@@ -276,14 +224,7 @@ record ObjectCheck(
   }
 
   private Verdict bySearch() {
-    SearchInput input = layout.searchInput(key);
-    Verdict verdict = searched(input);
-    boolean isEmpty = mustObserve() && verdict.validity() == Validity.VALID && !input.observes();
-    return isEmpty ? unobserved() : verdict;
-  }
-
-  private Verdict unobserved() {
-    return Verdict.unknown(name, "Not checked: no completed operation observed the state.");
+    return searched(layout.searchInput(key));
   }
 
   private Verdict byZones(RegisterCalls values, ZoneCheck zones) {
@@ -305,8 +246,10 @@ record ObjectCheck(
       case SearchResult.Explained() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
-      case SearchResult.Refused refused ->
-          options.brief() ? invalid() : invalid(refutation(input, refused).explain(budget));
+      case SearchResult.Refused refused when options.brief() -> invalid();
+      case SearchResult.Refused refused when input.steps().isOpaque() ->
+          Verdict.invalid(name, new OpaqueRefutation(input, refused, budget).explain());
+      case SearchResult.Refused refused -> invalid(refutation(input, refused).explain(budget));
     };
   }
 

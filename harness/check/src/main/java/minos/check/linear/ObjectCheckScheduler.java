@@ -2,6 +2,9 @@ package minos.check.linear;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -10,6 +13,8 @@ import minos.check.search.ParallelLoop;
 import minos.check.search.SearchBudget;
 import minos.history.Columns;
 import minos.history.Indices;
+import minos.model.Models;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks all objects of a history, several at the same time, within one time limit. The number of
@@ -32,8 +37,9 @@ final class ObjectCheckScheduler {
   private final Linearizability.Options options;
   private final long begun;
   private final long memoryBytes;
-  private final Verdict[] verdicts;
+  private final AtomicReferenceArray<@Nullable Verdict> verdicts;
   private final boolean[] isLate;
+  private volatile boolean isAbandoned;
 
   ObjectCheckScheduler(
       CallsByObject layout, Budget budget, int threads, Linearizability.Options options) {
@@ -45,8 +51,38 @@ final class ObjectCheckScheduler {
     begun = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
     memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_PART);
-    verdicts = new Verdict[columns.keys()];
+    verdicts = new AtomicReferenceArray<>(columns.keys());
     isLate = new boolean[columns.keys()];
+  }
+
+  /** Returns a verdict for each object. */
+  List<Verdict> check() {
+    if (Models.isBuiltIn(layout.model())) {
+      checkAll();
+    } else {
+      isAbandoned = !TimeLimitedTask.run(this::checkAll, () -> left() == 0);
+    }
+    return IntStream.range(0, verdicts.length())
+        .mapToObj(
+            object -> Objects.requireNonNullElseGet(verdicts.get(object), () -> outOfTime(object)))
+        .toList();
+  }
+
+  /** Whether the model was still in a step at the time limit. */
+  boolean isAbandoned() {
+    return isAbandoned;
+  }
+
+  private Verdict outOfTime(int object) {
+    return Verdict.unknown(
+        name(object),
+        "The check ran out of time (%s s) in a step of the model; make its steps faster, or raise --check-budget."
+            .formatted(budget.time().toMillis() / 1000.0));
+  }
+
+  private String name(int object) {
+    Object key = columns.keyAt(object);
+    return key == null ? options.name() : options.name() + " key " + key;
   }
 
   /**
@@ -54,7 +90,11 @@ final class ObjectCheckScheduler {
    * not use up the time of all others. Objects whose share was too small are checked again with the
    * time that is left.
    */
-  List<Verdict> check() {
+  private void checkAll() {
+    if (columns.keys() == 1) {
+      check(0, left(), memoryBytes);
+      return;
+    }
     int[] all = Indices.sorted(columns.keys(), layout::events);
 
     ParallelLoop.each(
@@ -68,7 +108,6 @@ final class ObjectCheckScheduler {
     for (int at = 0; at < late.length; at++) {
       check(late[at], left() / (late.length - at), memoryBytes);
     }
-    return Arrays.asList(verdicts);
   }
 
   private long left() {
@@ -76,20 +115,24 @@ final class ObjectCheckScheduler {
   }
 
   private void check(int object, long nanos, long bytes) {
-    Object key = columns.keyAt(object);
-    String name = key == null ? options.name() : options.name() + " key " + key;
+    if (isAbandoned) {
+      return;
+    }
+    String name = name(object);
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
-      verdicts[object] = new ObjectCheck(name, layout, object, searchBudget, options).check();
+      Verdict verdict = new ObjectCheck(name, layout, object, searchBudget, options).check();
+      verdicts.set(object, verdict);
       isLate[object] =
-          verdicts[object].validity() == Validity.UNKNOWN
+          verdict.validity() == Validity.UNKNOWN
               && (searchBudget.timeIsUp() || searchBudget.memoryIsUp());
     } catch (OutOfMemoryError e) {
-      verdicts[object] =
+      verdicts.set(
+          object,
           Verdict.unknown(
               name,
               "Not checked: the Java heap is too small; raise it, for example with"
-                  + " JAVA_TOOL_OPTIONS=-Xmx8g.");
+                  + " JAVA_TOOL_OPTIONS=-Xmx8g."));
     }
   }
 }

@@ -1,21 +1,23 @@
 package minos.check.linear;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import minos.check.Budget;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
-import minos.check.calls.RegisterCalls;
+import minos.check.proof.Witness;
+import minos.check.proof.WitnessCheck;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.special.OrderFinder;
 import minos.check.special.SpecializedAlgorithm;
-import minos.check.special.collection.ElementwiseSetSearch;
-import minos.check.special.lock.FencedLockAlgorithm;
-import minos.check.special.register.RepeatedValueAlgorithm;
 import minos.check.special.register.ZoneCheck;
-import minos.model.Elements;
-import minos.model.FencedLock;
-import minos.model.OneValue;
+import minos.history.Columns;
+import minos.history.Operation;
 
 /**
  * Finds an order of operations that proves an object valid, with the algorithm that found it valid.
@@ -23,34 +25,56 @@ import minos.model.OneValue;
  * @param key number of the object
  * @param onlySearch whether to skip the specialized algorithms
  */
-record WitnessSearch(CallsByObject layout, int key, SearchBudget budget, boolean onlySearch) {
+public record WitnessSearch(
+    CallsByObject layout, int key, SearchBudget budget, boolean onlySearch) {
 
-  /** Returns the operations by their numbers in the columns; empty if time or memory ran out. */
-  Optional<int[]> order() {
-    if (onlySearch) {
-      return bySearch(layout.searchInput(key));
-    }
-    return switch (layout.model()) {
-      case OneValue one ->
-          layout
-              .valueCalls(key)
-              .or(() -> layout.textCalls(key))
-              .map(this::byValues)
-              .orElseGet(() -> bySearch(layout.searchInput(key)));
-      case Elements set -> {
-        Calls calls = layout.callsWithoutUnknown(key, "contains");
-        yield ElementwiseSetSearch.of(calls)
-            .map(parts -> parts.order(budget).map(order -> operations(calls, order)))
-            .orElseGet(() -> bySearch(layout.searchInput(key)));
+  /** One order for all objects; empty if time or memory ran out. */
+  public static Optional<List<Operation>> ofHistory(
+      Linearizability checker, Columns columns, Budget budget) {
+    CallsByObject layout = new CallsByObject(checker.model(), columns);
+    SearchBudget whole =
+        new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
+    SortedMap<Integer, List<Operation>> byMoment = new TreeMap<>();
+    for (int key = 0; key < columns.keys(); key++) {
+      Optional<Witness> witness = new WitnessSearch(layout, key, whole, false).verified();
+      if (witness.isEmpty()) {
+        return Optional.empty();
       }
-      case FencedLock lock ->
-          FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read"))
-              .map(WitnessSearch::found)
-              .orElseGet(() -> bySearch(layout.searchInput(key)));
-      default ->
-          SpecializedAlgorithms.of(layout, key)
-              .map(WitnessSearch::specially)
-              .orElseGet(() -> bySearch(layout.searchInput(key)));
+      // An operation can take effect as soon as it and all before it have begun.
+      int moment = 0;
+      for (int op : witness.get().order()) {
+        moment = Math.max(moment, columns.invoked(op));
+        byMoment.computeIfAbsent(moment, any -> new ArrayList<>()).add(columns.operation(op));
+      }
+    }
+    return Optional.of(byMoment.values().stream().flatMap(List::stream).toList());
+  }
+
+  /** Empty if time or memory ran out. */
+  Optional<Witness> verified() {
+    Optional<Witness> witness = order().map(order -> new Witness(key, order));
+    Optional<String> objection =
+        witness.flatMap(new WitnessCheck(layout.model(), layout.columns())::objection);
+    if (objection.isPresent()) {
+      throw new IllegalStateException(
+          "internal error: the order that was found is wrong: " + objection.get());
+    }
+    return witness;
+  }
+
+  private Optional<int[]> order() {
+    return switch (ObjectAlgorithm.of(layout, key, onlySearch)) {
+      case ObjectAlgorithm.Zones it -> byZones(it.values().calls(), it.zones());
+      case ObjectAlgorithm.Appends it ->
+          it.zones().isPresent()
+              ? byZones(it.values().calls(), it.zones().get())
+              : bySearch(it.values().searchInput());
+      case ObjectAlgorithm.Scheduling it -> found(it.finder());
+      case ObjectAlgorithm.Elementwise it ->
+          it.parts().order(budget).map(order -> operations(it.calls(), order));
+      case ObjectAlgorithm.Revisions it -> bySearch(it.guided());
+      case ObjectAlgorithm.Specialized it -> specially(it.algorithm());
+      case ObjectAlgorithm.Search it -> bySearch(it.input());
     };
   }
 
@@ -59,14 +83,8 @@ record WitnessSearch(CallsByObject layout, int key, SearchBudget budget, boolean
     return Optional.of(operations(calls, special.order(calls.events().length - 1)));
   }
 
-  private Optional<int[]> byValues(RegisterCalls values) {
-    Calls calls = values.calls();
-    Optional<ZoneCheck> zones = ZoneCheck.of(values);
-    if (zones.isPresent()) {
-      return Optional.of(operations(calls, zones.get().order(calls.events().length - 1)));
-    }
-    Optional<OrderFinder> orders = RepeatedValueAlgorithm.of(values);
-    return orders.isPresent() ? found(orders.get()) : bySearch(values.searchInput());
+  private static Optional<int[]> byZones(Calls calls, ZoneCheck zones) {
+    return Optional.of(operations(calls, zones.order(calls.events().length - 1)));
   }
 
   private static Optional<int[]> found(OrderFinder finder) {

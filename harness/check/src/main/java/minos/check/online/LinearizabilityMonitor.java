@@ -163,7 +163,7 @@ public final class LinearizabilityMonitor {
     if (violation.isEmpty()
         && object.violation().isPresent()
         && ExternalModel.failureOf(model).isEmpty()) {
-      violation = object.violation().map(found -> found.seenAt(now));
+      violation = object.violation().map(found -> found.seenAt(now, model));
     }
   }
 

@@ -5,6 +5,8 @@ import java.util.Locale;
 import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
 import minos.history.Operation;
+import minos.model.Model;
+import minos.model.Models;
 
 /**
  * An operation whose result no order explains, found while the history was being recorded.
@@ -12,12 +14,18 @@ import minos.history.Operation;
  * @param refused the first operation to return that no order explains
  * @param possible states that the object could have been in by then, in words
  * @param seenNanos when it was found, in nanoseconds since the run began; not before it returned
+ * @param isOfOwnModel whether the operation may mean something else than its name suggests
  */
-public record LinearizabilityViolation(Operation refused, List<String> possible, long seenNanos) {
+public record LinearizabilityViolation(
+    Operation refused, List<String> possible, long seenNanos, boolean isOfOwnModel) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  LinearizabilityViolation seenAt(long now) {
-    return new LinearizabilityViolation(refused, possible, now);
+  LinearizabilityViolation(Operation refused, List<String> possible, long seenNanos) {
+    this(refused, possible, seenNanos, false);
+  }
+
+  LinearizabilityViolation seenAt(long now, Model<?> model) {
+    return new LinearizabilityViolation(refused, possible, now, !Models.isBuiltIn(model));
   }
 
   /** The time at which the violation was found, such as {@code 3.016 s}. */
@@ -33,7 +41,9 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
   public Reason reason() {
     return Reason.of("No order explains this result: %s%s%s.")
         .formatted(
-            OperationFormatter.phrase(refused),
+            isOfOwnModel
+                ? OperationFormatter.neutralPhrase(refused)
+                : OperationFormatter.phrase(refused),
             refused.key() == null ? "" : " on key " + refused.key(),
             possible.isEmpty() ? "" : "; the state could be " + String.join(", ", possible));
   }

@@ -29,6 +29,21 @@ public final class OperationFormatter {
         .formatted(operation.process(), deed(operation), failure, where(operation, true));
   }
 
+  /**
+   * The same for an operation whose meaning only its model knows: {@code process 3 called
+   * release(2) and got true}.
+   */
+  public static Reason neutralPhrase(Operation operation) {
+    Object argument = operation.invocation().value();
+    return Reason.of("process %d called %s(%s)%s%s")
+        .formatted(
+            operation.process(),
+            operation.f(),
+            argument == null ? "" : value(argument),
+            operation.isOk() ? " and got " + value(operation.result()) : "",
+            where(operation, true));
+  }
+
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */
   static Reason who(Operation operation) {
     return Reason.of("process ", operation.process(), where(operation, false));

@@ -87,6 +87,11 @@ final class CrashedCalls {
     return callOf[bit];
   }
 
+  /** The call of a kind that was invoked last. */
+  int latest(int kind) {
+    return callOf[firstBit[kind] + invoked[kind] - 1];
+  }
+
   /** The bit that stands for a call; -1 if there is none. */
   int bit(int call) {
     return bitOf[call];

@@ -85,6 +85,28 @@ final class FrontierSearch {
     return new SegmentSearchResult(finding, search.frontier.stream().map(moves::standing).toList());
   }
 
+  /** See {@link LinearizationSearch#narrowest}. */
+  static Optional<LinearizationSearch.Cut> narrowest(
+      Calls calls, StateTransitions steps, SearchBudget budget, int first, int last) {
+    SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
+    FrontierSearch search = new FrontierSearch(budget, moves);
+    search.frontier.add(moves.initial());
+    LinearizationSearch.Cut best = null;
+    for (int at = 0; at <= last; at++) {
+      if (at >= first && (best == null || search.frontier.size() < best.starts().size())) {
+        best =
+            new LinearizationSearch.Cut(at, search.frontier.stream().map(moves::standing).toList());
+      }
+      int event = calls.events()[at];
+      if ((event & 1) == 0) {
+        moves.begin(event >> 1);
+      } else if (at < last && !search.judgeReturn(event >> 1)) {
+        break;
+      }
+    }
+    return Optional.ofNullable(best);
+  }
+
   /**
    * Follows everything that one configuration leads to over a few events.
    *

@@ -291,11 +291,7 @@ final class GoalDirectedSearch {
       cut = true;
       return;
     }
-    long state = current[0];
-    current[0] |= (long) position << 32;
-    boolean isNew = seen.add(current) >= 0;
-    current[0] = state;
-    if (isNew) {
+    if (seen.addAt(current, position) >= 0) {
       branches.push(current, position);
       order.offer(current, position);
       if (jumps > 0 && random.nextInt(REORDERED) == 0) {
@@ -319,15 +315,8 @@ final class GoalDirectedSearch {
 
   /** Undoes events, down to the return at an earlier position. */
   private void rewind(int to) {
-    while (position > to) {
-      int event = calls.events()[--position];
-      if ((event & 1) == 1) {
-        open.addFirst(event >> 1);
-      } else {
-        moves.undoInvocation(event >> 1);
-      }
-    }
-    moves.retreat(calls.events()[position] >> 1);
+    moves.rewind(position, Math.min(position, to));
+    position = Math.min(position, to);
   }
 
   private void follow(long choice) {

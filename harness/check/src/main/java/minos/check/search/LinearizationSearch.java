@@ -31,7 +31,7 @@ import minos.check.search.GoalDirectedSearch.Patience;
  * <p>A depth-first search usually finds an order soon if there is one, see {@link
  * GoalDirectedSearch}. If it takes long, a breadth-first search follows all configurations, see
  * {@link FrontierSearch}. Short histories begin with the latter, as long as there are few
- * configurations.
+ * configurations. Models of the user get {@link BestFirstSearch} first.
  */
 public final class LinearizationSearch {
   private static final int SHORT = 256;
@@ -48,6 +48,9 @@ public final class LinearizationSearch {
   public static SearchResult search(
       Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
     List<ResumeState> starts = List.of(ResumeState.idle(steps.initial()));
+    if (steps.isOpaque() && reductions.depthFirst()) {
+      return bestFirst(calls, steps, budget, reductions, starts);
+    }
     return inTurn(
         calls,
         reductions,
@@ -75,12 +78,47 @@ public final class LinearizationSearch {
   public static SearchResult last(
       Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
     SearchOptimizations all = SearchOptimizations.ALL;
+    if (steps.isOpaque()) {
+      return bestFirst(calls, steps, budget, all, starts);
+    }
     return inTurn(
         calls,
         all,
         most -> FrontierSearch.search(calls, steps, budget, all, starts, most),
         style -> GoalDirectedSearch.onward(calls, steps, budget, style, starts));
   }
+
+  /**
+   * The breadth-first search needs less memory, but only the other gets to the call that is
+   * probably wrong.
+   */
+  private static SearchResult bestFirst(
+      Calls calls,
+      StateTransitions steps,
+      SearchBudget budget,
+      SearchOptimizations reductions,
+      List<ResumeState> starts) {
+    SearchResult first =
+        new BestFirstSearch(new SearchMoves(calls, steps, null, reductions), budget).from(starts);
+    if (!(first instanceof SearchResult.Exhausted) || budget.timeIsUp()) {
+      return first;
+    }
+    SearchResult second =
+        FrontierSearch.search(calls, steps, budget, reductions, starts, Long.MAX_VALUE);
+    return second instanceof SearchResult.Exhausted ? first : second;
+  }
+
+  /**
+   * Among some positions of events, finds the one before which the fewest configurations are
+   * possible; empty if time or memory ran out.
+   */
+  public static Optional<Cut> narrowest(
+      Calls calls, StateTransitions steps, SearchBudget budget, int first, int last) {
+    return FrontierSearch.narrowest(calls, steps, budget, first, last);
+  }
+
+  /** All that the events before a position can lead to. */
+  public record Cut(int position, List<ResumeState> starts) {}
 
   /**
    * @param breadthFirst takes the number of configurations to look at
@@ -111,8 +149,11 @@ public final class LinearizationSearch {
    * nothing are not in it.
    */
   public static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
-    return GoalDirectedSearch.order(calls, steps, budget, Style.IN_TIME)
-        .or(() -> GoalDirectedSearch.order(calls, steps, budget, Style.AS_FOUND))
-        .or(() -> FrontierSearch.order(calls, steps, budget));
+    Optional<int[]> found =
+        steps.isOpaque()
+            ? BestFirstSearch.order(calls, steps, budget)
+            : GoalDirectedSearch.order(calls, steps, budget, Style.IN_TIME)
+                .or(() -> GoalDirectedSearch.order(calls, steps, budget, Style.AS_FOUND));
+    return found.or(() -> FrontierSearch.order(calls, steps, budget));
   }
 }

@@ -35,7 +35,8 @@ public final class ParallelLoop {
   }
 
   private static void runOn(int workers, Runnable worker) {
-    try (ExecutorService pool = Executors.newFixedThreadPool(workers)) {
+    try (ExecutorService pool =
+        Executors.newFixedThreadPool(workers, Thread.ofPlatform().daemon().factory())) {
       for (Future<?> one : pool.invokeAll(nCopies(workers, Executors.callable(worker)))) {
         one.get();
       }

@@ -123,6 +123,18 @@ final class SearchConfigurationSet {
     return end++;
   }
 
+  /**
+   * The same for a set with the configurations of many events; its copies have the position beside
+   * their state.
+   */
+  int addAt(long[] configuration, int position) {
+    long state = configuration[0];
+    configuration[0] |= (long) position << 32;
+    int entry = add(configuration);
+    configuration[0] = state;
+    return entry;
+  }
+
   private void link(int entry) {
     int slot = hashes[entry] & (heads.length - 1);
     next[entry] = heads[slot];

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * once a write is done, all open writes are settled: each may return, and until it does, it may
  * still be done.
  *
+ * <p>A user's model does not say which calls only read. There a call is settled as soon as it would
+ * leave the state alone, and like a write it may still be done until it returns: a put of the
+ * present value changes other states.
+ *
  * <p>This file is long because only here it is known which bit stands where, and most steps change
  * several parts at once.
  */
@@ -50,6 +54,9 @@ final class SearchMoves {
   private final int words;
   private final SearchOptimizations reductions;
   private final boolean[] writes;
+
+  /** For each kind, whether such a call may still be done once it is settled. */
+  private final boolean[] outlastsSettling;
 
   /** For each value, the rank of the last event at which a call may need to find it. */
   private final int[] needed;
@@ -84,15 +91,17 @@ final class SearchMoves {
     this.steps = steps;
     crashed = new CrashedCalls(calls, steps, reductions.uselessCrashes(), goesOn);
     writes = new boolean[calls.kinds()];
+    outlastsSettling = new boolean[calls.kinds()];
     boolean any = false;
     needed = steps instanceof RegisterTransitions all ? all.lastNeeded(calls) : new int[0];
     for (int kind = 0; reductions.settling() && kind < writes.length; kind++) {
       writes[kind] = steps.overwrites(kind);
-      any |= writes[kind];
+      outlastsSettling[kind] = writes[kind] || (steps.isOpaque() && !steps.onlyReads(kind));
+      any |= outlastsSettling[kind];
     }
     boolean[] changes = new boolean[writes.length];
     for (int kind = 0; kind < changes.length; kind++) {
-      changes[kind] = !writes[kind] && !steps.onlyReads(kind);
+      changes[kind] = !outlastsSettling[kind] && !steps.onlyReads(kind);
     }
     open = new OpenCalls(calls, changes);
     gone = 1 + open.words();
@@ -182,7 +191,7 @@ final class SearchMoves {
     BitSet mayBeDone = (BitSet) standing.settled().clone();
     mayBeDone.andNot(standing.used());
     for (int call : mayBeDone.stream().toArray()) {
-      if (isWrite(call)) {
+      if (outlastsSettling[calls.kind()[call]]) {
         all.forEach(configuration -> set(configuration, 1, open.slotOfCall(call)));
       } else if (all.size() == WAYS_MAX) {
         throw new IllegalArgumentException(
@@ -233,18 +242,19 @@ final class SearchMoves {
     }
   }
 
-  /** Undoes the invocation of a call. */
-  void undoInvocation(int call) {
-    if (calls.isCrashed(call)) {
-      crashed.undoCrashedCall(call, calls.kind()[call]);
-    } else {
-      open.remove(call);
+  /** Undoes the events from one position down to the return at an earlier one. */
+  void rewind(int from, int to) {
+    for (int at = from - 1; at >= to; at--) {
+      int call = calls.events()[at] >> 1;
+      if ((calls.events()[at] & 1) == 1) {
+        open.addFirst(call);
+      } else if (calls.isCrashed(call)) {
+        crashed.undoCrashedCall(call, calls.kind()[call]);
+      } else {
+        open.remove(call);
+      }
     }
-  }
-
-  /** Undoes the preparation for later returns. */
-  void retreat(int call) {
-    rank = calls.returned()[call];
+    rank = calls.returned()[calls.events()[to] >> 1];
     crashed.retreat(rank);
   }
 
@@ -269,12 +279,23 @@ final class SearchMoves {
     return reductions.eagerReads() && steps.onlyReads(kind);
   }
 
+  /** Whether a call is possible, and leaves the state alone. */
+  private boolean readsNow(int state, int kind) {
+    return isEager(kind)
+        ? steps.step(state, kind) != StateTransitions.ILLEGAL
+        : outlastsSettling[kind] && !writes[kind] && steps.step(state, kind) == state;
+  }
+
   private void doReads(long[] configuration) {
+    if (steps.isOpaque()) {
+      steps.prefetch(
+          state(configuration),
+          open.size(),
+          i -> isSettled(configuration, open.slot(i)) ? -1 : open.kind(i));
+    }
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);
-      if (isEager(open.kind(i))
-          && !has(configuration, 1, slot)
-          && steps.step(state(configuration), open.kind(i)) != StateTransitions.ILLEGAL) {
+      if (!has(configuration, 1, slot) && readsNow(state(configuration), open.kind(i))) {
         set(configuration, 1, slot);
         note(configuration, open.call(i));
       }
@@ -292,7 +313,7 @@ final class SearchMoves {
 
   /** Whether the next call to return is a write that may still take effect. */
   boolean mayStillBeDone(long[] configuration) {
-    return writes[open.kind(0)] && !has(configuration, gone, open.slot(0));
+    return outlastsSettling[open.kind(0)] && !has(configuration, gone, open.slot(0));
   }
 
   /** Whether a later call may need the value that the next call to return writes. */
@@ -312,7 +333,7 @@ final class SearchMoves {
 
   /** Whether the open call has not taken effect yet. */
   boolean isLeft(long[] configuration, int i) {
-    return !has(configuration, writes[open.kind(i)] ? gone : 1, open.slot(i));
+    return !has(configuration, outlastsSettling[open.kind(i)] ? gone : 1, open.slot(i));
   }
 
   /** Whether the open call is the next of its kind to take effect. */
@@ -350,7 +371,7 @@ final class SearchMoves {
   /** Marks an open call as done. */
   private void markDone(long[] configuration, int call) {
     set(configuration, 1, open.slotOfCall(call));
-    if (isWrite(call)) {
+    if (outlastsSettling[calls.kind()[call]]) {
       set(configuration, gone, open.slotOfCall(call));
     }
   }

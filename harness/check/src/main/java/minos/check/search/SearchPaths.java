@@ -40,15 +40,16 @@ final class SearchPaths {
    */
   int[] order(long point, Calls calls, IntPredicate isWrite) {
     BitSet known = new BitSet();
-    int length = 0;
+    int[] steps = new int[calls.size()];
+    int first = steps.length;
     for (int at = (int) point; at != ROOT; at = before[at]) {
-      known.set(call[at]);
-      length++;
+      // A call that was settled as a read and then done counts where it was done.
+      if (!known.get(call[at])) {
+        known.set(call[at]);
+        steps[--first] = at;
+      }
     }
-    int[] path = new int[length];
-    for (int at = (int) point; at != ROOT; at = before[at]) {
-      path[--length] = at;
-    }
+    int[] path = Arrays.copyOfRange(steps, first, steps.length);
     int[] order = new int[calls.size()];
     int count = 0;
     int overwritten = 0;

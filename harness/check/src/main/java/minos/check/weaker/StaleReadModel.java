@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.model.Call;
+import minos.model.DerivedModel;
 import minos.model.Model;
 
 /**
@@ -12,7 +13,7 @@ import minos.model.Model;
  *
  * @param versions how many changes a read may be behind
  */
-record StaleReadModel<S>(Model<S> model, int versions) implements Model<List<S>> {
+record StaleReadModel<S>(Model<S> model, int versions) implements DerivedModel<List<S>> {
 
   @Override
   public String name() {

@@ -23,6 +23,8 @@ import minos.history.read.edn.EdnHistoryReader;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.jepsen.JepsenLogReader;
+import minos.history.read.jepsen.JepsenRunFolder;
+import minos.history.read.jepsen.JsonLogConverter;
 import minos.history.read.json.JsonDocumentReader;
 import minos.history.read.json.JsonLinesReader;
 import minos.history.read.json.JsonShape;
@@ -137,6 +139,14 @@ public final class HistoryReader {
       return loaded(
           JsonLinesReader.load(text, problems, names), problems, names, new ArrayList<>());
     }
+    if (JepsenRunFolder.isBinary(raw, problems.file())) {
+      throw new MalformedHistoryException(
+          problems.file(),
+          1,
+          1,
+          "Minos cannot read Jepsen's binary format; check the history.edn, history.txt or"
+              + " jepsen.log beside it, or their folder");
+    }
     if (DbcopBinaryReader.isFormat(raw)) {
       return loaded(DbcopBinaryReader.load(text, problems), problems, names, List.of());
     }
@@ -149,6 +159,13 @@ public final class HistoryReader {
             : text;
     byte[] begin = peek(in, PEEK_BYTES);
     List<String> notes = new ArrayList<>();
+    if (JsonLogConverter.isFormat(begin)) {
+      return loaded(
+          JepsenLogReader.load(new JsonLogConverter(in), problems, names, notes),
+          problems,
+          names,
+          notes);
+    }
     if (SessionTextReader.isFormat(begin)) {
       return loaded(SessionTextReader.load(in, problems), problems, names, notes);
     }

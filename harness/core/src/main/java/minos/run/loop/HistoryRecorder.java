@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import minos.check.Counts;
+import minos.check.SuccessRate;
 import minos.cluster.Client.Completion;
 import minos.fault.inject.Nemesis;
 import minos.generate.Generator.Invocation;
@@ -13,7 +15,6 @@ import minos.run.Coverage;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
-import minos.run.trust.SuccessRate;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +112,7 @@ final class HistoryRecorder implements Nemesis.Witness {
     record(Op.NEMESIS, asked.f(), asked.key(), said);
   }
 
-  RunResult.Counts counts() {
+  Counts counts() {
     return total.counts();
   }
 
@@ -190,8 +191,8 @@ final class HistoryRecorder implements Nemesis.Witness {
       }
     }
 
-    RunResult.Counts counts() {
-      return new RunResult.Counts(begun, ok, fail, info);
+    Counts counts() {
+      return new Counts(begun, ok, fail, info);
     }
   }
 }

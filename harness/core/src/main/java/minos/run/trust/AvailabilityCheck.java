@@ -1,8 +1,8 @@
 package minos.run.trust;
 
 import java.util.Locale;
+import minos.check.Counts;
 import minos.check.Verdict;
-import minos.run.RunResult.Counts;
 
 /** Checks whether enough operations succeeded, if the test sets a minimum. */
 public final class AvailabilityCheck {

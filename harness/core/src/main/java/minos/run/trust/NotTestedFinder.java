@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import minos.check.SuccessRate;
 import minos.cluster.SystemCalls;
 import minos.fault.ExcludedFaults;
 import minos.fault.FaultRecord;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.check.SuccessRate;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reason;

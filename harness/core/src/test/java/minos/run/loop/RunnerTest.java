@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
+import minos.check.Counts;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -300,7 +301,7 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(new RunResult.Counts(1, 0, 0, 1), result.operations().counts().get("write"));
+    assertEquals(new Counts(1, 0, 0, 1), result.operations().counts().get("write"));
     assertEquals(
         "the client threw java.lang.IllegalStateException: the client is broken",
         runs.clientOps(Op.Type.INFO).getFirst().extra().get("error"));

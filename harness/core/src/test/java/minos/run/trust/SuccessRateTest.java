@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.check.SuccessRate;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;

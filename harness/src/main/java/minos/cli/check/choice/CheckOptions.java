@@ -4,24 +4,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import minos.check.Checker;
-import minos.check.FallbackChecker;
 import minos.check.Limits;
-import minos.check.anomaly.Isolation;
-import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.knossos.KnossosModel;
 import minos.check.linear.Linearizability;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
-import minos.cli.check.infer.AggregateCheckInference;
-import minos.cli.check.infer.JepsenTest;
-import minos.cli.check.infer.ModelInference;
 import minos.cli.options.CompletionCandidates;
 import minos.cli.options.ResolvedRun;
 import minos.external.ProgramModel;
@@ -30,26 +21,20 @@ import minos.history.Columns;
 import minos.local.LocalProgram;
 import minos.model.Model;
 import minos.model.Models;
-import minos.model.MultiRegister;
 import minos.model.NilReads;
+import minos.recorded.AssumedModel;
+import minos.recorded.CheckerChoice;
+import minos.recorded.CheckerChoice.Algorithm;
+import minos.recorded.ChosenChecker;
+import minos.recorded.UncheckableHistoryException;
+import minos.recorded.infer.JepsenTest;
 import minos.run.MemorySize;
-import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code minos check} that choose models, checkers and limits. */
 public final class CheckOptions {
-  private static final String MULTI_REGISTER = new MultiRegister().name();
-
-  /**
-   * The largest number of transactions on registers for which the search is fast; for more,
-   * dependency graphs are faster.
-   */
-  private static final int SEARCHED_MAX = 500;
-
-  /** Initial values by name, such as x=0,y=1. */
-  private static final String BY_NAME = "[^=,]+=[^=,]*(,[^=,]+=[^=,]*)*";
 
   @Option(
       names = "--model",
@@ -126,14 +111,6 @@ public final class CheckOptions {
     ANY
   }
 
-  /** The values of {@code --checker}. */
-  public enum Algorithm {
-    AUTO,
-    SEARCH,
-    KNOSSOS,
-    BOTH
-  }
-
   /** The model for {@code --follow}, and what the report names as its checker. */
   public record StreamModel(Model<?> model, ChosenChecker choice) {}
 
@@ -173,7 +150,7 @@ public final class CheckOptions {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
     if (model != null) {
-      Model<?> unused = model(new AssumedModel(model, initial(model), AssumedModel.Source.ASKED));
+      Model<?> unused = model(asked(model));
     }
     consistency.validate();
     if (asksKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
@@ -224,7 +201,7 @@ public final class CheckOptions {
           "--follow needs --model NAME, and checks linearizability only; drop --consistency,"
               + " --checks and --checker");
     }
-    AssumedModel assumed = new AssumedModel(model, initial(model), AssumedModel.Source.ASKED);
+    AssumedModel assumed = asked(model);
     Model<?> objects = model(assumed);
     return new StreamModel(
         objects,
@@ -241,7 +218,7 @@ public final class CheckOptions {
     if (!consistency.needsModel()) {
       return List.of(
           new ChosenChecker(
-              consistency.checker(initialOfTransactions(columns), nilReads()),
+              consistency.checker(choice().initialOfTransactions(columns), nilReads()),
               new AssumedModel(consistency.label(), null, AssumedModel.Source.ASKED),
               consistency.property()));
     }
@@ -252,79 +229,39 @@ public final class CheckOptions {
               + " --consistency serializable, snapshot-isolation or another level without real"
               + " time");
     }
-    Optional<String> aggregate =
-        !overridesRun() && ofRun.isEmpty()
-            ? AggregateCheckInference.of(columns, test)
-            : Optional.empty();
-    if (aggregate.isPresent()) {
-      return ChosenChecker.ofAggregate(aggregate.get(), test);
+    try {
+      if (!overridesRun() && ofRun.isEmpty()) {
+        return choice().inferred(columns, test);
+      }
+      List<ChosenChecker> choices = new ArrayList<>();
+      for (AssumedModel assumed : assumedModels(columns, ofRun)) {
+        Model<?> objects = model(assumed);
+        Checker linear = choice().fastest(linearizability.apply(objects), columns);
+        choices.add(
+            new ChosenChecker(
+                consistency.checker(objects, linear), assumed, consistency.property()));
+      }
+      return choices;
+    } catch (UncheckableHistoryException e) {
+      throw new BadArguments(file + ": " + e.getMessage());
     }
-    Optional<Isolation> level =
-        !overridesRun() ? ModelInference.isolation(columns, test) : Optional.empty();
-    if (level.isPresent()) {
-      Checker checker =
-          new IsolationChecker(level.get(), initialOfTransactions(columns), nilReads());
-      return List.of(ChosenChecker.ofTransactions(checker, level.equals(test.isolation())));
-    }
-    AssumedModel.Source from =
-        model != null
-            ? AssumedModel.Source.ASKED
-            : ofRun.isPresent() ? AssumedModel.Source.RUN : AssumedModel.Source.OPERATIONS;
-    Optional<String> known = Optional.ofNullable(model).or(() -> ofRun);
-    List<ChosenChecker> choices = new ArrayList<>();
-    for (String name : known.isPresent() ? List.of(known.get()) : inferredModels(file, columns)) {
-      AssumedModel assumed = new AssumedModel(name, initial(name, columns), from);
-      Model<?> objects = model(assumed);
-      Linearizability parallel = linearizability.apply(objects).onThreads(threads);
-      Linearizability linear = algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
-      Checker checker =
-          columns.size() > SEARCHED_MAX
-                  && objects instanceof MultiRegister
-                  && consistency.property().equals(InstalledExtensions.LINEARIZABLE)
-                  && algorithm == Algorithm.AUTO
-              ? new FallbackChecker(linear.name(), List.of(asTransactions(assumed), linear))
-              : consistency.checker(objects, linear);
-      choices.add(new ChosenChecker(checker, assumed, consistency.property()));
-    }
-    return choices;
   }
 
-  /**
-   * Returns a checker of transactions for the same property of registers; it takes linear time if
-   * each value was written once.
-   */
-  private Checker asTransactions(AssumedModel registers) {
-    return new IsolationChecker(Isolation.STRICT_SERIALIZABLE, registers.initial(), nilReads());
-  }
-
-  /**
-   * The names of the models that fit the history, or only of those that can have the given initial
-   * value, if there are any.
-   */
-  private List<String> inferredModels(String file, Columns columns) throws BadArguments {
-    List<Model<?>> fitting = ModelInference.of(columns);
-    if (fitting.isEmpty()) {
-      throw new BadArguments(file + ": " + ModelInference.whyNone(columns));
+  private List<AssumedModel> assumedModels(Columns columns, Optional<String> ofRun)
+      throws UncheckableHistoryException {
+    if (model != null) {
+      return List.of(
+          hasOwnModel()
+              ? asked(model)
+              : choice().assumed(model, columns, AssumedModel.Source.ASKED));
     }
-    List<Model<?>> able =
-        fitting.stream().filter(each -> Models.begins(each, initial(each.name()))).toList();
-    return (able.isEmpty() ? fitting : able).stream().map(Model::name).toList();
+    return ofRun.isPresent()
+        ? List.of(choice().assumed(ofRun.get(), columns, AssumedModel.Source.RUN))
+        : choice().inferredModels(columns);
   }
 
-  /**
-   * The initial value that the user gave; otherwise the empty text if the history implies it, or
-   * else null.
-   */
-  private @Nullable Object initial(String of, Columns columns) {
-    boolean empty =
-        initial == null && !hasOwnModel() && ModelInference.beginsWithEmptyText(of, columns);
-    return empty ? "" : initial(of);
-  }
-
-  /** The readers of formats without real time have already turned an initial 0 into nil. */
-  private @Nullable Object initialOfTransactions(Columns columns) {
-    boolean isRead = !columns.hasRealTime() && "0".equals(initial);
-    return isRead ? null : initial(AssumedModel.TRANSACTIONS);
+  private AssumedModel asked(String name) {
+    return new AssumedModel(name, choice().initialOf(name), AssumedModel.Source.ASKED);
   }
 
   private Model<?> model(AssumedModel assumed) throws BadArguments {
@@ -335,47 +272,22 @@ public final class CheckOptions {
               "the model '" + modelProgram + "'",
               LocalProgram.of(ResolvedRun.words(modelProgram))));
     }
-    Model<?> model =
-        modelJar == null ? builtInModel(assumed) : UserModelJar.model(modelJar, assumed.name());
-    if (assumed.initial() != null
-        && initial != null
-        && (modelJar != null || !Models.begins(model, assumed.initial()))) {
-      throw new BadArguments(
-          "--initial %s: a %s cannot have this initial value".formatted(initial, assumed.name()));
+    if (modelJar != null) {
+      BadArguments.unless(assumed.initial() == null, choice().wrongInitial(assumed.name()));
+      return UserModelJar.model(modelJar, assumed.name());
     }
-    return model;
+    try {
+      return choice().builtIn(assumed);
+    } catch (UncheckableHistoryException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
   }
 
-  private Model<?> builtInModel(AssumedModel assumed) throws BadArguments {
-    return Models.named(assumed.name(), assumed.initial(), nilReads())
-        .orElseThrow(() ->
-            new BadArguments(
-                ClosestMatch.unknownMessage(
-                    "model", assumed.name(), Models.all().stream().map(Model::name).toList())));
+  private CheckerChoice choice() {
+    return new CheckerChoice(initial, nilReads(), algorithm, threads);
   }
 
   NilReads nilReads() {
     return nilReads == NilReadsValue.ANY ? NilReads.ANY : NilReads.ABSENT;
-  }
-
-  private @Nullable Object initial(String of) {
-    boolean haveNames = of.equals(MULTI_REGISTER) || of.equals(AssumedModel.TRANSACTIONS);
-    if (initial != null && haveNames && initial.matches(BY_NAME)) {
-      Map<String, @Nullable Object> byName = new TreeMap<>();
-      for (String one : initial.split(",", -1)) {
-        String[] both = one.split("=", 2);
-        byName.put(both[0].strip(), value(both[1].strip()));
-      }
-      return byName;
-    }
-    return initial == null ? null : value(initial);
-  }
-
-  /** Parses a value as {@code --initial} does. */
-  public static @Nullable Object value(String text) {
-    if (text.toLowerCase(Locale.ROOT).equals("nil")) {
-      return null;
-    }
-    return text.matches("-?[0-9]{1,18}") ? (Object) Long.parseLong(text) : text;
   }
 }

@@ -10,7 +10,6 @@ import minos.check.ComposedChecker;
 import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
-import minos.check.linear.Linearizability;
 import minos.check.weaker.BoundedStaleness;
 import minos.check.weaker.SequentialConsistency;
 import minos.cli.BadArguments;
@@ -153,7 +152,7 @@ final class ConsistencyOptions {
   /**
    * @param linear the checker to use if the user asked for nothing else
    */
-  Checker checker(Model<?> model, Linearizability linear) {
+  Checker checker(Model<?> model, Checker linear) {
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
       return withChecks(Optional.of(new SequentialConsistency(model)));
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.cli.HistoryLoader;
 import minos.history.format.HistoryFormat;
+import minos.history.read.FilePerClientFolder;
 import minos.history.read.LoadedHistory;
 import minos.history.read.jepsen.JepsenRunFolder;
 import minos.local.Folders;
@@ -97,7 +98,7 @@ public sealed interface CheckInput {
       found.add(new HistoryFile(ofJepsen.get()));
       return;
     }
-    List<Path> clients = FilePerClientFolder.parts(folder);
+    List<Path> clients = FileAccessException.readOrThrow(folder, FilePerClientFolder::parts);
     if (!clients.isEmpty()) {
       found.add(new ClientFiles(folder, clients));
       return;

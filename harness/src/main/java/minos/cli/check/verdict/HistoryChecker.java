@@ -1,5 +1,6 @@
 package minos.cli.check.verdict;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,10 +13,11 @@ import minos.check.knossos.KnossosMissingException;
 import minos.check.knossos.SecondOpinion;
 import minos.cli.BadArguments;
 import minos.cli.check.choice.CheckOptions;
-import minos.cli.check.choice.ChosenChecker;
 import minos.cli.options.KnossosOptions;
 import minos.history.Columns;
 import minos.history.read.jepsen.JepsenResults;
+import minos.recorded.AmbiguousModelCheck;
+import minos.recorded.ChosenChecker;
 import minos.report.terminal.VerdictLine;
 import minos.results.VerdictJson;
 import minos.run.TimedCheck;
@@ -70,7 +72,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   }
 
   /** Minos and Knossos reached opposite verdicts, so one of them is wrong. */
-  public static final class CheckersDisagree extends Exception {
+  public static final class CheckersDisagree extends RuntimeException {
     private final transient SecondOpinion opinion;
 
     CheckersDisagree(String name, SecondOpinion opinion) {
@@ -83,11 +85,44 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     }
   }
 
-  /**
-   * @param name of the history, for messages
-   */
-  public CheckResult check(String name, Columns columns, ChosenChecker choice)
-      throws BadArguments, CheckersDisagree {
+  /** The checks of one history, one for each model that fits it. */
+  public static final class Checks implements AmbiguousModelCheck.CheckerRunner<BadArguments> {
+    private final HistoryChecker checker;
+    private final String name;
+    private final Columns columns;
+    private final List<CheckResult> results = new ArrayList<>();
+
+    /**
+     * @param name of the history, for messages
+     */
+    public Checks(HistoryChecker checker, String name, Columns columns) {
+      this.checker = checker;
+      this.name = name;
+      this.columns = columns;
+    }
+
+    @Override
+    public Verdict check(ChosenChecker choice) throws BadArguments {
+      results.add(checker.check(name, columns, choice));
+      return results.getLast().verdict();
+    }
+
+    /** That of the most likely model, with a part for each object. */
+    public Verdict firstVerdict() {
+      return results.getFirst().verdict();
+    }
+
+    /** Adds the time of all checks to the final verdict. */
+    public CheckResult resultWith(Verdict verdict) {
+      return new CheckResult(
+          verdict,
+          results.stream().mapToLong(CheckResult::nanos).sum(),
+          results.getFirst().checkerNote());
+    }
+  }
+
+  private CheckResult check(String name, Columns columns, ChosenChecker choice)
+      throws BadArguments {
     return switch (options.algorithm()) {
       case AUTO, SEARCH -> byMinos(columns, choice.checker());
       case KNOSSOS -> byKnossos(columns, choice);
@@ -116,8 +151,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
    * Combines verdicts that do not contradict each other: invalid if one is invalid, otherwise
    * unknown if one is unknown.
    */
-  private static CheckResult combine(String name, CheckResult minos, CheckResult knossos)
-      throws CheckersDisagree {
+  private static CheckResult combine(String name, CheckResult minos, CheckResult knossos) {
     SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
     String note =
         switch (opinion.comparison()) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,12 +21,12 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
 import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
-import minos.cli.check.choice.CheckOptions;
 import minos.history.Columns;
 import minos.model.Counter;
 import minos.model.Model;
 import minos.model.MultiRegister;
 import minos.model.OneValue;
+import minos.recorded.CheckerChoice;
 import minos.report.picture.Contradiction;
 import minos.run.TimedCheck;
 
@@ -35,6 +36,7 @@ import minos.run.TimedCheck;
  */
 record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static final int STEP_PARTS = 3;
+  private static final int NAMED_MAX = 10;
 
   /** The anomaly of transactions that read a value that nobody wrote. */
   private static final String UNWRITTEN = "garbage-read";
@@ -48,9 +50,38 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> of(Verdict verdict) {
-    return mostFrequentUnexplained(verdict)
-        .or(this::mostFrequentUnwritten)
-        .flatMap(found -> hint(found, verdict));
+    Optional<Hint> ofAll =
+        mostFrequentUnexplained(verdict)
+            .or(this::mostFrequentUnwritten)
+            .flatMap(found -> hint(found, verdict));
+    return ofAll.filter(Hint::explainsAll).or(() -> byRegister(verdict)).or(() -> ofAll);
+  }
+
+  /** Tries for each register the value of its first read, unless a write of it had ended before. */
+  private Optional<Hint> byRegister(Verdict verdict) {
+    Map<String, Object> values = new TreeMap<>();
+    Set<String> settled = new HashSet<>();
+    for (int event = 0; event < columns.events() && hasRegisters(); event++) {
+      int operation = columns.event(event) >> 1;
+      if (!columns.isOk(operation)) {
+        continue;
+      }
+      if ((columns.event(event) & 1) == 1) {
+        steps(columns.argument(operation), "w")
+            .forEach(write -> settled.add(String.valueOf(write.getFirst())));
+      } else {
+        steps(columns.result(operation), "r")
+            .filter(read -> settled.add(String.valueOf(read.getFirst())) && read.getLast() != null)
+            .forEach(read -> values.put(String.valueOf(read.getFirst()), read.getLast()));
+      }
+    }
+    return values.isEmpty() || values.size() > NAMED_MAX
+        ? Optional.empty()
+        : hint(values, verdict).filter(Hint::explainsAll);
+  }
+
+  private boolean hasRegisters() {
+    return !(checker instanceof Linearizability one) || one.model() instanceof MultiRegister;
   }
 
   /** The unwritten value that was read from most objects. */
@@ -62,7 +93,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The value that transactions read most often although none wrote it to that register. */
   private Optional<Object> mostFrequentUnwritten() {
-    if (checker instanceof Linearizability one && !(one.model() instanceof MultiRegister)) {
+    if (!hasRegisters()) {
       return Optional.empty();
     }
     Set<Object> written = new HashSet<>();
@@ -109,15 +140,18 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   private Optional<Hint> hint(Object value, Verdict before) {
     Optional<Checker> other = startingWith(checker, value);
-    String text = value.toString();
-    if (other.isEmpty() || !value.equals(CheckOptions.value(text))) {
+    String text =
+        value instanceof Map<?, ?> byName
+            ? byName.entrySet().stream().map(String::valueOf).collect(Collectors.joining(","))
+            : value.toString();
+    if (other.isEmpty() || !value.equals(CheckerChoice.parse(text, hasRegisters()))) {
       return Optional.empty();
     }
     String hint =
         "If the initial value was %s, add --initial %s"
             .formatted(
                 OperationFormatter.value(value),
-                text.matches("[\\w.-]+") ? text : "'" + text + "'");
+                text.matches("[\\w.,=-]+") ? text : "'" + text + "'");
     Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->

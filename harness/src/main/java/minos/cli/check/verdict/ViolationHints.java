@@ -16,14 +16,14 @@ import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Reasons;
-import minos.cli.check.choice.AssumedModel;
-import minos.cli.check.choice.ChosenChecker;
-import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
 import minos.model.Models;
 import minos.model.NilReads;
 import minos.model.OneValue;
+import minos.recorded.AssumedModel;
+import minos.recorded.ChosenChecker;
+import minos.recorded.infer.JepsenTest;
 import minos.run.TimedCheck;
 
 /**

@@ -73,7 +73,8 @@ class UserModelJarTest {
     assertEquals(0, good.code(), good.out() + good.err());
     assertTrue(good.out().contains(": LINEARIZABLE · maximum · 3 ops"), good.out());
     assertEquals(1, bad.code(), bad.out() + bad.err());
-    assertTrue(bad.out().contains("the state was 5 in every possible order"), bad.out());
+    assertTrue(
+        bad.out().contains("called read() and got 3 (ops 4-5), but the state was 5"), bad.out());
   }
 
   @Test

@@ -69,8 +69,11 @@ final class ListReadCheck {
         int abortedWriter = writer(number, element);
         if (transactions.get(abortedWriter).isAborted()) {
           Reason why =
-              Reason.of("with %s, which %s appended")
-                  .formatted(element, finder.where(abortedWriter));
+              Reason.of("with %s, which %s appended%s")
+                  .formatted(
+                      element,
+                      finder.where(abortedWriter),
+                      transactions.noteIfLater(abortedWriter, read.transaction()));
           report(Kind.G1A, number, read, why, abortedWriter);
           updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
           return true;

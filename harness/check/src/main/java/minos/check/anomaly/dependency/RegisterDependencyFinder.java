@@ -90,7 +90,9 @@ final class RegisterDependencyFinder extends DependencyFinder {
         report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
-      report(Kind.G1A, reader, key, value, Reason.of("but ", where(writer), " wrote that"), writer);
+      Reason why =
+          Reason.of("but ", where(writer), " wrote that", transactions.noteIfLater(writer, reader));
+      report(Kind.G1A, reader, key, value, why, writer);
     } else {
       seen.add(writer);
       graph.edge(writer, reader, DependencyGraph.WR, key);

@@ -236,4 +236,15 @@ public final class Transactions {
     String fate = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
     return Reason.naming(operation(number), source.noun(), fate);
   }
+
+  /**
+   * The end of a sentence about a read and the only write of its value, if that came too late to be
+   * the source; otherwise empty.
+   */
+  public String noteIfLater(int writer, int reader) {
+    return columns.hasRealTime() && get(writer).invoked() > get(reader).completed()
+        ? ", and this only write of it began after the read had ended; so the value may be left"
+            + " from an earlier run"
+        : "";
+  }
 }

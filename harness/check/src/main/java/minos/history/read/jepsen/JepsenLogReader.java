@@ -47,6 +47,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern OTHER_EVENT =
       Pattern.compile("(?m)^[\\[( \t]*(#[\\w.]+ ?)?\\{.*(:process |\"process\")");
 
+  private static final Pattern OWN_LOGGER =
+      Pattern.compile("\\sjepsen\\.(core|cli|store|db|os|control)\\b");
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
 
   private final HistoryAssembler columns = new HistoryAssembler();
@@ -64,6 +66,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   /** Whether lines between the events belong to a log. */
   private boolean isLog;
+
+  /** Whether Jepsen itself has logged a line before the first event. */
+  private boolean isOfTestRun;
 
   /** Whether the last event had the prefix of a log. */
   private boolean hadPrefix;
@@ -101,7 +106,11 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       if (!log.isLog) {
         throw new MalformedHistoryException(problems.file(), log.notAnEvent, 1, UNKNOWN_FORMAT);
       }
-      problems.report(log.notAnEvent, 1, EXPECTED, MissingEventKind.NOTHING);
+      if (log.isOfTestRun) {
+        problems.warn("Jepsen's test ended before its first operation; this log may say why");
+      } else {
+        problems.report(log.notAnEvent, 1, EXPECTED, MissingEventKind.NOTHING);
+      }
     }
     if (log.quoted > 0) {
       problems.warn(
@@ -195,6 +204,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || columns.isEmpty()) && LOG_LEVEL.matcher(whole).find();
+    isOfTestRun |= isBeforeEvents() && OWN_LOGGER.matcher(whole).find();
     // A log begins with the map of the test, where :nemesis is a key.
     boolean isOfTestMap =
         isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));

@@ -1,5 +1,6 @@
 package minos.history.read.jepsen;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,5 +43,11 @@ public final class JepsenRunFolder {
     return Optional.ofNullable(history.toAbsolutePath().getParent())
         .flatMap(folder -> JepsenResults.read(folder.resolve("results.edn")))
         .filter(theirs -> !theirs.validity().equals("unknown") || !theirs.checkers().isEmpty());
+  }
+
+  /** Whether a file is {@code test.jepsen}, or the {@code test.fressian} of older versions. */
+  public static boolean isBinary(byte[] begin, String name) {
+    return name.endsWith(".fressian")
+        || new String(begin, StandardCharsets.ISO_8859_1).startsWith("JEPSEN\0");
   }
 }

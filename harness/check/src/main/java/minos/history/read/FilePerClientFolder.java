@@ -1,4 +1,4 @@
-package minos.cli.check.input;
+package minos.history.read;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.history.read.session.CobraLogReader;
-import minos.results.FileAccessException;
 
 /**
  * A folder in which all files together form one history, and each has the operations of one client:
@@ -29,7 +28,7 @@ public final class FilePerClientFolder {
   private FilePerClientFolder() {}
 
   /** The files of all clients in a folder; none if the folder has another format. */
-  static List<Path> parts(Path folder) throws FileAccessException {
+  public static List<Path> parts(Path folder) throws IOException {
     try (Stream<Path> contents = Files.list(folder)) {
       List<Path> paths = contents.sorted().toList();
       List<Path> reports =
@@ -43,8 +42,6 @@ public final class FilePerClientFolder {
               .filter(log -> log.getFileName().toString().endsWith(LOG) && Files.isRegularFile(log))
               .toList();
       return !reports.isEmpty() ? reports : areOfCobra(logs) ? logs : List.of();
-    } catch (IOException e) {
-      throw FileAccessException.reading(folder, e);
     }
   }
 
@@ -63,8 +60,15 @@ public final class FilePerClientFolder {
     return found;
   }
 
-  /** The folder of all clients, if a file has the operations of only one of them. */
-  public static Optional<Path> wholeOf(Path file) throws FileAccessException {
+  /** Why a file cannot be checked alone, if it has the operations of one client. */
+  public static Optional<String> whyNotAlone(Path file) throws IOException {
+    return wholeOf(file)
+        .map(whole ->
+            "%s has the operations of one client only; check the clients together: %s"
+                .formatted(file, whole));
+  }
+
+  private static Optional<Path> wholeOf(Path file) throws IOException {
     Path path = file.toAbsolutePath().normalize();
     Path folder = path.getParent();
     if (folder == null) {
@@ -84,7 +88,7 @@ public final class FilePerClientFolder {
   }
 
   /** Opens all parts as one file. */
-  static InputStream open(List<Path> parts) throws IOException {
+  public static InputStream open(List<Path> parts) throws IOException {
     List<InputStream> streams = new ArrayList<>();
     try {
       for (Path part : parts) {

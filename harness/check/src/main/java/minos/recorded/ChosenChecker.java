@@ -1,12 +1,12 @@
-package minos.cli.check.choice;
+package minos.recorded;
 
 import java.util.List;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.aggregate.AggregateChecks;
-import minos.cli.check.infer.JepsenTest;
-import minos.outcome.Headline;
-import minos.run.Workload;
+import minos.check.linear.Linearizability;
+import minos.model.Models;
+import minos.recorded.infer.JepsenTest;
 
 /**
  * A checker, and the model that it checks against.
@@ -14,14 +14,6 @@ import minos.run.Workload;
  * @param property the property of a valid history
  */
 public record ChosenChecker(Checker checker, AssumedModel model, String property) {
-
-  /** The checker that the run itself used. */
-  public static ChosenChecker ofRun(Workload workload, Checker checker) {
-    return new ChosenChecker(
-        checker,
-        new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
-        Headline.property(checker.name()));
-  }
 
   /** The aggregate check that fits the operations, its strict form if it has one, and its rival. */
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
@@ -60,5 +52,9 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   public ChosenChecker named(String name) {
     return new ChosenChecker(
         checker, new AssumedModel(name, model.initial(), model.source()), property);
+  }
+
+  boolean hasOwnModel() {
+    return checker instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 }

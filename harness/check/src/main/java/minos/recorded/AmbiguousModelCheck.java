@@ -1,4 +1,4 @@
-package minos.cli.check.verdict;
+package minos.recorded;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,15 +6,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.cli.BadArguments;
-import minos.cli.check.choice.AssumedModel;
-import minos.cli.check.choice.ChosenChecker;
-import minos.cli.check.infer.AggregateCheckInference;
-import minos.cli.check.infer.IgnoredResults;
-import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
 import minos.model.FifoQueue;
-import minos.report.terminal.VerdictLine;
+import minos.recorded.infer.AggregateCheckInference;
+import minos.recorded.infer.IgnoredResults;
 
 /**
  * Checks a history with each model that its operations fit, so that a guess never turns a violation
@@ -30,19 +25,21 @@ public final class AmbiguousModelCheck {
    *
    * @param isDecided whether the verdict is that of a single model
    */
-  public record Result(ChosenChecker choice, CheckResult checkResult, boolean isDecided) {}
+  public record Result(ChosenChecker choice, Verdict verdict, boolean isDecided) {}
+
+  /** Runs a checker on the history; the command may also ask Knossos. */
+  public interface CheckerRunner<E extends Exception> {
+    Verdict check(ChosenChecker choice) throws E;
+  }
 
   /**
-   * @param name of the history, for messages
    * @param choices one for each model, the most likely first; the others are checked without
    *     explanations
    */
-  public static Result check(
-      HistoryChecker checker, String name, Columns columns, List<ChosenChecker> choices)
-      throws BadArguments, HistoryChecker.CheckersDisagree {
+  public static <E extends Exception> Result check(
+      CheckerRunner<E> runner, Columns columns, List<ChosenChecker> choices) throws E {
     ChosenChecker first = choices.getFirst();
-    List<Result> all =
-        new ArrayList<>(List.of(new Result(first, checker.check(name, columns, first), true)));
+    List<Result> all = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
     // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
     if (first.model().name().equals(new FifoQueue().name())
         && validity(all.getFirst()) == Validity.VALID) {
@@ -52,7 +49,7 @@ public final class AmbiguousModelCheck {
       if (validity(all.getLast()) == Validity.UNKNOWN) {
         break;
       }
-      all.add(new Result(other, checker.check(name, columns, other.brief()), true));
+      all.add(new Result(other, runner.check(other.brief()), true));
     }
     Validity validity = validity(all.getFirst());
     return all.stream().allMatch(one -> validity(one) == validity)
@@ -89,10 +86,7 @@ public final class AmbiguousModelCheck {
     String reason =
         "Minos inferred %s, which found %s violation, but %s. If it is right all the same, add %s %1$s; minos list has others."
             .formatted(model.name(), isValid ? "no" : "a", doubt.get(), model.option());
-    return new Result(
-        result.choice(),
-        result.checkResult().with(guessed -> Verdict.unknown(guessed.checker(), reason)),
-        false);
+    return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
   }
 
   private static Optional<String> doubtOfViolation(Result result, IgnoredResults ignored) {
@@ -103,7 +97,7 @@ public final class AmbiguousModelCheck {
   }
 
   private static Validity validity(Result decision) {
-    return decision.checkResult().verdict().validity();
+    return decision.verdict().validity();
   }
 
   private static Result undecided(List<Result> all, List<ChosenChecker> choices) {
@@ -119,26 +113,27 @@ public final class AmbiguousModelCheck {
                 choices.stream()
                     .map(choice -> choice.model().option() + " " + choice.model().name())
                     .collect(Collectors.joining(" or ")));
-    Verdict first = all.getFirst().checkResult().verdict();
+    Verdict first = all.getFirst().verdict();
     List<Verdict> parts = all.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
-    long nanos = all.stream().mapToLong(one -> one.checkResult().nanos()).sum();
+
     return new Result(
         choices.getFirst().named(String.join(" or ", names)),
-        new CheckResult(
-            new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
-            nanos,
-            all.getFirst().checkResult().checkerNote()),
+        new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
         false);
   }
 
   private static String verdictWord(Result one) {
-    return VerdictLine.verdict(validity(one), one.choice().property())
-        .toLowerCase(java.util.Locale.ROOT);
+    String property = one.choice().property();
+    return switch (validity(one)) {
+      case VALID -> property;
+      case INVALID -> "not " + property;
+      case UNKNOWN -> "unknown";
+    };
   }
 
   /** Drops the counterexample, because reports would show it as that of the whole history. */
   private static Verdict withoutCounterexample(Result one) {
-    Verdict verdict = one.checkResult().verdict();
+    Verdict verdict = one.verdict();
     return new Verdict(
         verdict.validity(),
         verdict.checker() + " as " + one.choice().model().name(),

@@ -1,4 +1,4 @@
-package minos.cli.check.infer;
+package minos.recorded.infer;
 
 import java.util.Arrays;
 import minos.history.Columns;

@@ -1,6 +1,7 @@
-package minos.cli.check.verdict;
+package minos.recorded;
 
 import java.util.List;
+import minos.check.SuccessRate;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
@@ -8,7 +9,6 @@ import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.read.event.MissingEventCounts;
-import minos.run.trust.SuccessRate;
 
 /**
  * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if skipped
@@ -52,7 +52,7 @@ public final class HistoryTrustCheck {
   /**
    * Returns the verdict, or unknown if it is valid although the store did not answer every step.
    */
-  public static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
+  static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
     return verdict.validity() != Validity.VALID
         ? verdict
         : steps.firstIncomplete().map(why -> doubted(verdict, why)).orElse(verdict);

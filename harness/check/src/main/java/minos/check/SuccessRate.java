@@ -1,4 +1,4 @@
-package minos.run.trust;
+package minos.check;
 
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.Op;
-import minos.run.RunResult.Counts;
 
 /**
  * Counts the operations that succeeded, and decides whether they are enough for a meaningful
@@ -27,7 +26,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
   private static final int SHARE_OK_MIN = 10;
 
   /** An operation that was tried less often than this may fail each time by coincidence. */
-  static final int TRIED_MIN = 30;
+  public static final int TRIED_MIN = 30;
 
   /**
    * An operation that never succeeded is reported only if at least this many successes were to be
@@ -90,7 +89,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * @param besides successful operations that do not count
    * @param when the others succeeded, for the sentence: {@code " under load"}, or nothing
    */
-  Optional<String> tooFew(long besides, String when) {
+  public Optional<String> tooFew(long besides, String when) {
     Counts total = total();
     if (total.begun() == 0) {
       return Optional.of("No client started an operation.");
@@ -117,7 +116,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
     return neverSucceeded(it -> it.begun() >= TRIED_MIN && expectedSuccesses(it) >= EXPECTED_MIN);
   }
 
-  Stream<String> neverSucceeded(Predicate<Counts> wasTriedEnough) {
+  public Stream<String> neverSucceeded(Predicate<Counts> wasTriedEnough) {
     return counts.entrySet().stream()
         .filter(each -> each.getValue().ok() == 0 && wasTriedEnough.test(each.getValue()))
         .map(each ->

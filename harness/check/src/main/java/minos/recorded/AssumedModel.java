@@ -1,4 +1,4 @@
-package minos.cli.check.choice;
+package minos.recorded;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AssumedModel(String name, @Nullable Object initial, Source source) {
   /** The name of the model of transactions. */
-  static final String TRANSACTIONS = "transactions";
+  public static final String TRANSACTIONS = "transactions";
 
   /** Where the name comes from. */
   public enum Source {

@@ -1,4 +1,4 @@
-package minos.cli.check.infer;
+package minos.recorded.infer;
 
 import java.io.IOException;
 import java.io.InputStream;

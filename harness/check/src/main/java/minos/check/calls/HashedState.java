@@ -1,0 +1,120 @@
+package minos.check.calls;
+
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.history.RecordFields;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state as the key of a hash table, with an estimate of its size. Java's hash of a map or a set
+ * is a sum, so that nearly all states of a bank would have the same one: {@code {a=1, b=9}}, {@code
+ * {a=2, b=8}}, and so on.
+ */
+final class HashedState {
+  /**
+   * A record that defines its own equality may ignore some components; the compiler's method is
+   * final.
+   */
+  private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Stream.of(type.getDeclaredMethods())
+              .anyMatch(
+                  it -> it.getName().equals("hashCode") && Modifier.isFinal(it.getModifiers()));
+        }
+      };
+
+  /** A linked list of records would overflow the stack. */
+  private static final int DEPTH_MAX = 8;
+
+  private final Object state;
+  private final int hash;
+  private int elements;
+
+  private HashedState(Object state, int depth) {
+    this.state = state;
+    this.hash = Long.hashCode(hashOf(state, depth));
+  }
+
+  /** With the state's own hash. */
+  static HashedState of(Object state) {
+    return new HashedState(state, 0);
+  }
+
+  static HashedState byContent(Object state) {
+    return new HashedState(state, DEPTH_MAX);
+  }
+
+  int elements() {
+    return elements;
+  }
+
+  private long hashOf(@Nullable Object part, int depth) {
+    if (part == null) {
+      return 0;
+    }
+    elements += elementsOf(part);
+    boolean isPlain = depth == 0 || part instanceof Number || part instanceof String;
+    return mix(isPlain ? part.hashCode() : hashOfParts(part, depth - 1));
+  }
+
+  private long hashOfParts(Object whole, int depth) {
+    long sum = 0;
+    if (whole instanceof Map<?, ?> map) {
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        sum += mix(31 * hashOf(entry.getKey(), depth) + hashOf(entry.getValue(), depth));
+      }
+    } else if (whole instanceof Set<?> set) {
+      for (Object element : set) {
+        sum += hashOf(element, depth);
+      }
+    } else if (whole instanceof List<?> list) {
+      for (Object element : list) {
+        sum = 31 * sum + hashOf(element, depth);
+      }
+    } else if (whole instanceof Record given && HAS_DEFAULT_HASH.get(given.getClass())) {
+      sum =
+          RecordFields.of(given)
+              .map(fields -> hashOfParts(fields, depth))
+              .orElseGet(() -> (long) given.hashCode());
+    } else {
+      sum = whole.hashCode();
+    }
+    return sum;
+  }
+
+  private static int elementsOf(Object part) {
+    if (part instanceof Number) {
+      return 0;
+    }
+    return switch (part) {
+      case CharSequence text -> text.length() / 8;
+      case Collection<?> many -> many.size();
+      case Map<?, ?> many -> 4 * many.size();
+      case Optional<?> one -> one.map(HashedState::elementsOf).orElse(1);
+      default -> 1;
+    };
+  }
+
+  private static long mix(long value) {
+    long mixed = (value + 1) * 0x9E3779B97F4A7C15L;
+    mixed = (mixed ^ (mixed >>> 32)) * 0xBF58476D1CE4E5B9L;
+    return mixed ^ (mixed >>> 29);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof HashedState hashed && state.equals(hashed.state);
+  }
+
+  @Override
+  public int hashCode() {
+    return hash;
+  }
+}

@@ -1,0 +1,49 @@
+package minos.check.linear;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs code of the user on a thread of its own, so that a slow or endless step cannot hold up its
+ * caller.
+ */
+final class TimeLimitedTask {
+  /** Also the time that a search gets after the limit, to say how far it has come. */
+  private static final long POLL_MILLIS = 100;
+
+  private TimeLimitedTask() {}
+
+  /** Returns whether the task has ended in time; otherwise it is interrupted and left behind. */
+  static boolean run(Runnable work, BooleanSupplier timeIsUp) {
+    FutureTask<Boolean> task = new FutureTask<>(work, true);
+    Thread.ofPlatform().daemon().name("check with a model of the user").start(task);
+    try {
+      while (!timeIsUp.getAsBoolean()) {
+        if (awaitBriefly(task)) {
+          return true;
+        }
+      }
+      return awaitBriefly(task);
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private static boolean awaitBriefly(FutureTask<Boolean> task) {
+    try {
+      return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while checking", e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException thrown
+          ? thrown
+          : new IllegalStateException(e.getCause());
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package minos.check.refute;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import minos.check.calls.Calls;
+import minos.check.calls.CallsByObject;
+import minos.check.calls.StateTransitions;
+import minos.check.search.ResumeState;
+import minos.check.search.SearchBudget;
+
+/**
+ * Tries all orders of a few calls, from each configuration that the calls before them can lead to.
+ * It has none of the reductions of the search, and so confirms it.
+ */
+final class WindowOrders {
+  private static final int CONFIGURATIONS_MAX = 50_000;
+
+  private final Calls calls;
+  private final StateTransitions steps;
+  private final int[] members;
+  private final int refused;
+  private final SearchBudget budget;
+  private final Set<Placed> tried = new HashSet<>();
+  private final List<Taken> order = new ArrayList<>();
+  private final BitSet states = new BitSet();
+  private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
+  private List<Taken> longest = List.of();
+
+  private record Placed(BitSet members, int state) {}
+
+  /** A call in an order, with the state after it. */
+  record Taken(int call, int state) {}
+
+  /**
+   * @param refused the call at whose return the window ends; those that return later need not be
+   *     placed
+   */
+  WindowOrders(CallsByObject.SearchInput input, BitSet members, int refused, SearchBudget budget) {
+    this.calls = input.calls();
+    this.steps = input.steps();
+    this.members = members.stream().toArray();
+    this.refused = refused;
+    this.budget = budget;
+  }
+
+  /** Returns whether it is certain that no order has the refused call. */
+  boolean refute(List<ResumeState> starts) {
+    for (ResumeState start : starts) {
+      BitSet placed = new BitSet();
+      for (int i = 0; i < members.length; i++) {
+        placed.set(i, start.used().get(members[i]));
+      }
+      tried.clear();
+      if (mayComplete(start, placed, start.state())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether another call would change any of the states that the orders have passed through. */
+  boolean isChangedBy(int call) {
+    return states.stream()
+        .anyMatch(state -> {
+          int next = steps.step(state, calls.kind()[call]);
+          return next != StateTransitions.ILLEGAL && next != state;
+        });
+  }
+
+  /** The states after all calls that returned before the refused one. */
+  List<Integer> statesAtRefusal() {
+    return List.copyOf(statesAtRefusal);
+  }
+
+  /** An order of the calls that returned before the refused one. */
+  List<Taken> longest() {
+    return longest;
+  }
+
+  private boolean mayComplete(ResumeState start, BitSet placed, int state) {
+    if (!tried.add(new Placed(placed, state))) {
+      return false;
+    }
+    int deadline = firstReturn(placed);
+    if (deadline > calls.returned()[refused]
+        || tried.size() > CONFIGURATIONS_MAX
+        || budget.timeIsUp()) {
+      return true;
+    }
+    states.set(state);
+    if (deadline == calls.returned()[refused]) {
+      longest = statesAtRefusal.isEmpty() ? List.copyOf(order) : longest;
+      statesAtRefusal.add(state);
+    }
+    for (int i = placed.nextClearBit(0);
+        i < members.length && calls.invoked()[members[i]] < deadline;
+        i = placed.nextClearBit(i + 1)) {
+      int call = members[i];
+      BitSet more = (BitSet) placed.clone();
+      more.set(i);
+      // It has had its result before the window, where it left the state alone.
+      if (start.settled().get(call)
+          && calls.returned()[call] == deadline
+          && mayComplete(start, more, state)) {
+        return true;
+      }
+      int next = steps.step(state, calls.kind()[call]);
+      boolean isUseless = next == state && calls.returned()[call] > calls.returned()[refused];
+      if (next != StateTransitions.ILLEGAL && !isUseless) {
+        order.add(new Taken(call, next));
+        if (mayComplete(start, more, next)) {
+          return true;
+        }
+        order.removeLast();
+      }
+    }
+    return false;
+  }
+
+  private int firstReturn(BitSet placed) {
+    int first = Calls.NEVER;
+    for (int i = placed.nextClearBit(0); i < members.length; i = placed.nextClearBit(i + 1)) {
+      first = Math.min(first, calls.returned()[members[i]]);
+    }
+    return first;
+  }
+}

@@ -1,0 +1,107 @@
+package minos.history;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value with a record, an enum, a set or a byte array in it, in a history that was made in
+ * memory. A model of the user gets the value itself; built-in ones get its form in JSON.
+ */
+public record JavaValue(Object value) {
+  /** Wraps a value, unless it is one of JSON. */
+  public static @Nullable Object wrap(@Nullable Object value) {
+    return isJson(value) ? value : new JavaValue(Objects.requireNonNull(copy(value)));
+  }
+
+  public static @Nullable Object unwrap(@Nullable Object value) {
+    return value instanceof JavaValue(Object wrapped) ? wrapped : value;
+  }
+
+  private static boolean isJson(@Nullable Object value) {
+    return switch (value) {
+      case List<?> list -> list.stream().allMatch(JavaValue::isJson);
+      case Map<?, ?> map ->
+          map.entrySet().stream()
+              .allMatch(it -> it.getKey() instanceof String && isJson(it.getValue()));
+      case null, default ->
+          !(value instanceof Record
+              || value instanceof Enum
+              || value instanceof Set
+              || value instanceof byte[]);
+    };
+  }
+
+  /** Outside of records, whole numbers become {@code Long}, as in any other value. */
+  private static @Nullable Object copy(@Nullable Object value) {
+    return switch (value) {
+      case Record kept -> kept;
+      case Enum<?> kept -> kept;
+      case byte[] bytes -> bytes.clone();
+      case List<?> list -> each(list, JavaValue::copy);
+      case Set<?> set ->
+          Collections.unmodifiableSet(new LinkedHashSet<>(each(set, JavaValue::copy)));
+      case Map<?, ?> map -> {
+        Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+        map.forEach((key, held) -> copy.put(copy(key), copy(held)));
+        yield Collections.unmodifiableMap(copy);
+      }
+      case null, default -> JsonValueNormalizer.canonical(value);
+    };
+  }
+
+  /**
+   * Converts a value so that equal contents are equal: {@code new Point(1, 2)} is {@code {"Point":
+   * {"x": 1, "y": 2}}}, a set a sorted list, an enum its name, and bytes are hexadecimal.
+   *
+   * @throws IllegalArgumentException if a part has another type, and is no JSON value
+   */
+  public static @Nullable Object toJson(@Nullable Object value) {
+    return switch (value) {
+      case Record given -> {
+        Object fields =
+            RecordFields.of(given)
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "cannot read " + given.getClass() + "; open its package"));
+        yield toJson(Map.of(given.getClass().getSimpleName(), fields));
+      }
+      case Enum<?> constant -> constant.name();
+      case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
+      case List<?> list -> each(list, JavaValue::toJson);
+      case Set<?> set ->
+          each(set, JavaValue::toJson).stream()
+              .sorted(Comparator.comparing(String::valueOf))
+              .toList();
+      case Map<?, ?> map -> {
+        Map<String, @Nullable Object> json = new TreeMap<>();
+        map.forEach((key, held) -> json.put(String.valueOf(toJson(key)), toJson(held)));
+        yield json;
+      }
+      case null, default -> JsonValueNormalizer.canonical(value);
+    };
+  }
+
+  private static List<@Nullable Object> each(
+      Collection<?> values, Function<@Nullable Object, @Nullable Object> change) {
+    List<@Nullable Object> changed = new ArrayList<>();
+    values.forEach(value -> changed.add(change.apply(value)));
+    return Collections.unmodifiableList(changed);
+  }
+
+  @Override
+  public String toString() {
+    return String.valueOf(value instanceof byte[] ? toJson(value) : value);
+  }
+}

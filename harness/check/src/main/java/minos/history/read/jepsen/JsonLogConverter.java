@@ -1,0 +1,72 @@
+package minos.history.read.jepsen;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import minos.history.read.json.JsonOpParser;
+
+/**
+ * Turns the log that Jepsen writes with {@code --logging-json} into its usual form, line for line.
+ */
+public final class JsonLogConverter extends InputStream {
+  private static final String DAMAGED_EVENT = "jepsen.util: 0 :damaged";
+
+  private final InputStream in;
+  private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
+
+  /**
+   * @param in buffered
+   */
+  public JsonLogConverter(InputStream in) {
+    this.in = in;
+  }
+
+  public static boolean isFormat(byte[] begin) {
+    String text = new String(begin, StandardCharsets.ISO_8859_1).stripLeading();
+    return text.startsWith("{\"@timestamp\"") && text.contains("\"logger_name\"");
+  }
+
+  @Override
+  public int read() throws IOException {
+    return fill().read();
+  }
+
+  @Override
+  public int read(byte[] bytes, int from, int length) throws IOException {
+    return fill().read(bytes, from, length);
+  }
+
+  private InputStream fill() throws IOException {
+    if (line.available() == 0) {
+      ByteArrayOutputStream raw = new ByteArrayOutputStream();
+      int next = in.read();
+      while (next >= 0 && next != '\n') {
+        raw.write(next);
+        next = in.read();
+      }
+      String plain = converted(raw.toString(StandardCharsets.UTF_8), next < 0);
+      line = new ByteArrayInputStream(plain.getBytes(StandardCharsets.UTF_8));
+    }
+    return line;
+  }
+
+  private static String converted(String json, boolean isLast) {
+    String end = isLast ? "" : "\n";
+    try {
+      if (json.startsWith("{") && JsonOpParser.value(json) instanceof Map<?, ?> entry) {
+        String message = String.valueOf(entry.get("message")).replace('\n', ' ');
+        return "%s\t%s\t%s: %s\n"
+            .formatted(
+                entry.get("@timestamp"), entry.get("level"), entry.get("logger_name"), message);
+      }
+      return json + end;
+    } catch (IOException e) {
+      // It may have been an event, so the reader must object to it, and not skip it as other
+      // output.
+      return DAMAGED_EVENT + end;
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package minos.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.ComposedChecker;
+import minos.check.Limits;
+import minos.check.Verdict;
+import minos.check.Verdicts;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.history.Columns;
+import minos.history.History;
+import minos.history.Operation;
+import minos.history.format.FieldNames;
+import minos.history.read.LoadedHistory;
+import minos.recorded.AmbiguousModelCheck;
+import minos.recorded.AssumedModel;
+import minos.recorded.CheckerChoice;
+import minos.recorded.ChosenChecker;
+import minos.recorded.RecordedHistory;
+import minos.recorded.UncheckableHistoryException;
+import minos.recorded.infer.JepsenTest;
+import minos.report.picture.Contradiction;
+import minos.report.picture.ContradictionChart;
+import minos.report.picture.RecordedTimes;
+import minos.text.ClosestMatch;
+
+/**
+ * Checks a history as {@code minos check} does: with the model that its operations fit, or for an
+ * isolation level.
+ */
+public final class HistoryCheck {
+  private static final String NAME = "recording";
+
+  private final Verdict verdict;
+  private final List<String> warnings;
+  private final Optional<Contradiction> smallest;
+
+  private HistoryCheck(Columns columns, Verdict verdict, List<String> warnings) {
+    this.verdict = verdict;
+    this.warnings = warnings;
+    this.smallest = Contradiction.of(verdict).map(RecordedTimes.drawn(columns)::of);
+  }
+
+  /** Finds the checkers for a history, the most likely first. */
+  interface Chooser {
+    List<ChosenChecker> choose(RecordedHistory history) throws UncheckableHistoryException;
+  }
+
+  /** Infers the model. The verdict is unknown if none fits, or if those that fit disagree. */
+  public static HistoryCheck of(History history) {
+    return of(history, Limits.DEFAULT);
+  }
+
+  public static HistoryCheck of(History history, Limits limits) {
+    return run(Histories.load(history, false), inferring(JepsenTest.NONE), limits);
+  }
+
+  /**
+   * The same for a file, or for the folder of a run of Jepsen, whose log may name the isolation
+   * level.
+   */
+  public static HistoryCheck of(Path path) throws IOException {
+    return of(path, Limits.DEFAULT);
+  }
+
+  public static HistoryCheck of(Path path, Limits limits) throws IOException {
+    Path file = Histories.fileAt(path);
+    return run(Histories.load(file, FieldNames.USUAL), inferring(JepsenTest.beside(file)), limits);
+  }
+
+  /**
+   * Checks transactions.
+   *
+   * @param level such as {@code serializable} or {@code snapshot-isolation}
+   * @throws IllegalArgumentException if there is no such level
+   */
+  public static HistoryCheck ofIsolation(String level, History history) {
+    return ofIsolation(level, history, Limits.DEFAULT);
+  }
+
+  public static HistoryCheck ofIsolation(String level, History history, Limits limits) {
+    return run(Histories.load(history, false), isolation(level), limits);
+  }
+
+  /** The same for a file, which may also be of a format without real time. */
+  public static HistoryCheck ofIsolation(String level, Path path) throws IOException {
+    return ofIsolation(level, path, Limits.DEFAULT);
+  }
+
+  public static HistoryCheck ofIsolation(String level, Path path, Limits limits)
+      throws IOException {
+    return run(Histories.load(Histories.fileAt(path), FieldNames.USUAL), isolation(level), limits);
+  }
+
+  private static Chooser inferring(JepsenTest test) {
+    return history -> {
+      history.requireValues();
+      return CheckerChoice.byDefault().inferred(history.columns(), test);
+    };
+  }
+
+  private static Chooser isolation(String name) {
+    Isolation level =
+        Isolation.named(name)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    ClosestMatch.unknownMessage(
+                        "isolation level",
+                        name,
+                        Isolation.all().stream().map(Isolation::name).toList())));
+    return history -> asked(new IsolationChecker(level), AssumedModel.TRANSACTIONS);
+  }
+
+  static List<ChosenChecker> asked(Checker checker, String model) {
+    return List.of(
+        new ChosenChecker(
+            checker, new AssumedModel(model, null, AssumedModel.Source.ASKED), checker.name()));
+  }
+
+  static HistoryCheck run(LoadedHistory loaded, Chooser chooser, Limits limits) {
+    Columns columns = loaded.columns();
+    RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
+    Budget budget = new Budget(limits, System::nanoTime);
+    try {
+      List<ChosenChecker> choices = chooser.choose(history);
+      AmbiguousModelCheck.Result result =
+          history.check(
+              choices,
+              false,
+              it ->
+                  ComposedChecker.guarded(
+                      it.checker().name(), () -> it.checker().check(columns, budget)));
+      return new HistoryCheck(
+          columns,
+          result.verdict(),
+          Stream.concat(loaded.warnings().stream(), history.warnings(choices, result).stream())
+              .toList());
+    } catch (UncheckableHistoryException e) {
+      return new HistoryCheck(
+          columns, Verdict.unknown(NAME, "Not checked: " + e.getMessage()), loaded.warnings());
+    }
+  }
+
+  /** Valid, invalid or unknown, with the reasons in sentences. */
+  public Verdict verdict() {
+    return verdict;
+  }
+
+  /** What was assumed or left unused, such as results that the model ignores. */
+  public List<String> warnings() {
+    return warnings;
+  }
+
+  /** The few operations that show a violation; empty without one. */
+  public List<Operation> contradiction() {
+    return Verdicts.contradiction(verdict);
+  }
+
+  /** The contradiction as the text of an SVG file; empty without one. */
+  public Optional<String> picture() {
+    return smallest.map(found -> ContradictionChart.image(found, List.of()));
+  }
+
+  /** The validity and its reasons, as for the message of an assertion. */
+  @Override
+  public String toString() {
+    return (verdict.validity() + "\n" + String.join("\n", verdict.reasons())).strip();
+  }
+}

@@ -1,0 +1,45 @@
+package minos.model;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A model whose steps give any number of states. Its own state is the set of all that the object
+ * may be in (the subset construction), so checkers need not know the difference.
+ */
+public interface NondeterministicModel<S> extends Model<Set<S>> {
+  Next<S> next(S state, Call call);
+
+  default String describeOne(S state) {
+    return String.valueOf(state);
+  }
+
+  @Override
+  default Optional<Set<S>> step(Set<S> states, Call call) {
+    Set<S> after;
+    if (states.size() == 1) {
+      after = next(states.iterator().next(), call).states();
+    } else {
+      after = new LinkedHashSet<>();
+      for (S state : states) {
+        after.addAll(next(state, call).states());
+      }
+    }
+    return after.isEmpty() ? Optional.empty() : Optional.of(after);
+  }
+
+  @Override
+  default Optional<String> whyImpossible(Set<S> states, Call call) {
+    return states.stream()
+        .map(state -> next(state, call).reason())
+        .filter(it -> !it.isBlank())
+        .findFirst();
+  }
+
+  @Override
+  default String describe(Set<S> states) {
+    return states.stream().map(this::describeOne).collect(Collectors.joining(" or "));
+  }
+}
