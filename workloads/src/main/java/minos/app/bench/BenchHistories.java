@@ -10,6 +10,7 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
@@ -51,9 +52,9 @@ final class BenchHistories {
   }
 
   /** Reads a file that a benchmark has written. */
-  static Columns read(Path file) throws IOException {
+  static Columns read(Path file, FieldNames names) throws IOException {
     try {
-      return HistoryReader.load(file).columns();
+      return HistoryReader.load(file, false, names).columns();
     } catch (MalformedHistoryException e) {
       throw new IllegalStateException(e);
     }

@@ -18,6 +18,7 @@ import minos.cli.Main;
 import minos.history.Columns;
 import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.local.CommandResult;
 import minos.local.Folders;
@@ -111,7 +112,7 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
 
   private static long processorNanos(Path file) throws IOException {
     long begin = CpuTime.nanos();
-    if (BenchHistories.read(file).isEmpty()) {
+    if (BenchHistories.read(file, FieldNames.USUAL).isEmpty()) {
       throw new IllegalStateException(file + " has no operations");
     }
     return CpuTime.nanos() - begin;

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import minos.app.bench.models.SampleHistory;
+import minos.app.bench.models.SampleObject;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.hard.HardHistoryGenerator;
@@ -17,9 +19,14 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
 import minos.cli.BadArguments;
 import minos.cli.Console;
+import minos.history.Columns;
+import minos.history.History;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import minos.model.Model;
+import minos.model.Models;
 import minos.time.RealTime;
 
 /**
@@ -64,7 +71,11 @@ record PeerBenchmark(Console console, Optional<String> peer) {
     Path file = Files.createTempFile("minos-bench-", ".jsonl");
     try {
       for (HistoryShape shape : shapes(operationsMax)) {
-        console.say(row(shape, file));
+        BenchHistories.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, file);
+        console.say(row(BenchHistories.name(shape), shape.kind().model(), file));
+      }
+      for (SampleObject<?> object : SampleObject.all()) {
+        measureOwnModel(object, Math.min(operationsMax, 2_500), file);
       }
     } finally {
       Files.delete(file);
@@ -86,14 +97,27 @@ record PeerBenchmark(Console console, Optional<String> peer) {
         HistoryShape.of(Kind.TEXT, Math.min(some, 1_712), 50));
   }
 
-  private String row(HistoryShape shape, Path file) throws IOException, BadArguments {
-    BenchHistories.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, file);
-    Timing own = best(() -> byMinos(shape, file));
-    String row = "%-60s".formatted(BenchHistories.name(shape)) + own.cells();
+  private void measureOwnModel(SampleObject<?> object, int operations, Path file)
+      throws IOException, BadArguments {
+    for (int percent : new int[] {0, 2}) {
+      for (boolean isWrong : new boolean[] {false, true}) {
+        History history = new SampleHistory(operations, 8, percent / 100.0, isWrong, 1).of(object);
+        BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
+        String name =
+            "own model: %s, %,d, %d %% timeouts%s"
+                .formatted(object.name(), operations, percent, isWrong ? ", wrong" : "");
+        console.say(row(name, object.model(), file));
+      }
+    }
+  }
+
+  private String row(String name, Model<?> model, Path file) throws IOException, BadArguments {
+    Timing own = best(() -> byMinos(model, file));
+    String row = "%-60s".formatted(name) + own.cells();
     if (peer.isEmpty()) {
       return row;
     }
-    String command = peer.get().replace("{model}", shape.kind().model().name());
+    String command = peer.get().replace("{model}", model.name());
     Timing other = best(() -> byPeer(command, file));
     return row + "  " + other.cells() + (own.contradicts(other) ? "   the verdicts differ" : "");
   }
@@ -109,10 +133,12 @@ record PeerBenchmark(Console console, Optional<String> peer) {
     return new Timing(validity, best);
   }
 
-  private Validity byMinos(HistoryShape shape, Path file) throws IOException {
-    Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
+  private Validity byMinos(Model<?> model, Path file) throws IOException {
+    Linearizability checker = Linearizability.ofRecorded(model).brief();
     return checker
-        .check(BenchHistories.read(file), new Budget(CAP, RealTime::systemNanos))
+        .check(
+            BenchHistories.read(file, FieldNames.USUAL.forOwnModel(!Models.isBuiltIn(model))),
+            new Budget(CAP, RealTime::systemNanos))
         .validity();
   }
 

@@ -1,0 +1,45 @@
+package minos.app.bench.models;
+
+import static minos.app.bench.models.SampleObject.call;
+import static minos.app.bench.models.SampleObject.with;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import minos.model.Call;
+
+/** Accounts with transfers that need enough money, and a read of all balances. */
+final class SampleBank implements SampleObject<List<Long>> {
+  private static final int ACCOUNTS = 5;
+
+  @Override
+  public String name() {
+    return "bank";
+  }
+
+  @Override
+  public List<Long> initial() {
+    return Collections.nCopies(ACCOUNTS, 100L);
+  }
+
+  @Override
+  public Call draw(List<Long> state, SplittableRandom random) {
+    long from = random.nextLong(ACCOUNTS);
+    long to = (from + random.nextLong(1, ACCOUNTS)) % ACCOUNTS;
+    return random.nextBoolean() ? call("read") : call("transfer", from, to, random.nextLong(1, 51));
+  }
+
+  @Override
+  public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
+    if (f.equals("read")) {
+      return new Effect<>(state, state);
+    }
+    int from = arguments.get(0).intValue();
+    int to = arguments.get(1).intValue();
+    long amount = arguments.get(2);
+    return state.get(from) < amount
+        ? new Effect<>(state, false)
+        : new Effect<>(
+            with(with(state, from, state.get(from) - amount), to, state.get(to) + amount), true);
+  }
+}

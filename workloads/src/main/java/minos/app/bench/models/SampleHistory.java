@@ -1,0 +1,55 @@
+package minos.app.bench.models;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import minos.history.History;
+import minos.library.Histories;
+import minos.library.TimedCall;
+import minos.model.Call;
+
+/**
+ * The history of clients that use a {@link SampleObject} without pauses.
+ *
+ * @param timeouts the share of calls without an answer; half of them take effect
+ * @param isWrong whether a read in the last tenth has an impossible result
+ */
+public record SampleHistory(
+    int operations, int clients, double timeouts, boolean isWrong, long seed) {
+  public <S> History of(SampleObject<S> object) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<TimedCall> calls = new ArrayList<>();
+    long[] freeSince = new long[clients];
+    S state = object.initial();
+    boolean isWrongDue = isWrong;
+    long now = 0;
+    while (calls.size() < operations) {
+      int client = random.nextInt(clients);
+      long start = freeSince[client];
+      if (start > ++now) {
+        continue;
+      }
+      long end = now + random.nextInt(1, clients + 1);
+      freeSince[client] = end + 1;
+      Call call = object.draw(state, random);
+      SampleObject.Effect<S> effect = object.apply(state, call);
+      if (random.nextDouble() < timeouts) {
+        calls.add(TimedCall.unknown(client, call.f(), call.argument(), start));
+        state = random.nextBoolean() ? effect.state() : state;
+      } else {
+        boolean lies = isWrongDue && call.f().equals("read") && calls.size() > 0.9 * operations;
+        calls.add(
+            TimedCall.ok(
+                client,
+                call.f(),
+                call.argument(),
+                lies ? (Object) (-1L) : effect.result(),
+                start,
+                end));
+        isWrongDue &= !lies;
+        state = effect.state();
+      }
+    }
+    return Histories.of(calls.stream().map(it -> it.onKey(object.name())).toList());
+  }
+}

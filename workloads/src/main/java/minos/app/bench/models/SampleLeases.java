@@ -1,0 +1,47 @@
+package minos.app.bench.models;
+
+import static minos.app.bench.models.SampleObject.call;
+import static minos.app.bench.models.SampleObject.with;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import minos.model.Call;
+
+/** Leases that an owner takes and gives back; the state has the owner of each, or 0. */
+final class SampleLeases implements SampleObject<List<Long>> {
+  private static final int LEASES = 4;
+
+  @Override
+  public String name() {
+    return "leases";
+  }
+
+  @Override
+  public List<Long> initial() {
+    return Collections.nCopies(LEASES, 0L);
+  }
+
+  @Override
+  public Call draw(List<Long> state, SplittableRandom random) {
+    long lease = random.nextLong(LEASES);
+    return switch (random.nextInt(3)) {
+      case 0 -> call("grant", lease, random.nextLong(1, 100));
+      case 1 -> call("revoke", lease, state.get((int) lease));
+      default -> call("read", lease);
+    };
+  }
+
+  @Override
+  public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
+    int lease = arguments.getFirst().intValue();
+    long owner = state.get(lease);
+    long caller = arguments.getLast();
+    return switch (f) {
+      case "grant" -> new Effect<>(owner == 0 ? with(state, lease, caller) : state, owner == 0);
+      case "revoke" ->
+          new Effect<>(owner == caller ? with(state, lease, 0) : state, owner == caller);
+      default -> new Effect<>(state, owner);
+    };
+  }
+}

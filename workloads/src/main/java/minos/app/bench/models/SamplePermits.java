@@ -1,0 +1,41 @@
+package minos.app.bench.models;
+
+import static minos.app.bench.models.SampleObject.call;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import minos.model.Call;
+
+/** A semaphore; the state is the number of free permits. */
+final class SamplePermits implements SampleObject<List<Long>> {
+  private static final long PERMITS = 10;
+
+  @Override
+  public String name() {
+    return "permits";
+  }
+
+  @Override
+  public List<Long> initial() {
+    return List.of(PERMITS);
+  }
+
+  @Override
+  public Call draw(List<Long> state, SplittableRandom random) {
+    return switch (random.nextInt(3)) {
+      case 0 -> call("acquire", random.nextLong(1, 4));
+      case 1 -> call("release", random.nextLong(1, 4));
+      default -> call("read");
+    };
+  }
+
+  @Override
+  public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
+    if (f.equals("read")) {
+      return new Effect<>(state, state.getFirst());
+    }
+    long free = state.getFirst() + (f.equals("release") ? 1 : -1) * arguments.getFirst();
+    boolean fits = free >= 0 && free <= PERMITS;
+    return new Effect<>(fits ? List.of(free) : state, fits);
+  }
+}

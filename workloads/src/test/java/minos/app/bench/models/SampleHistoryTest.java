@@ -1,0 +1,48 @@
+package minos.app.bench.models;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import minos.check.Limits;
+import minos.check.Validity;
+import minos.history.History;
+import minos.history.Operation;
+import minos.library.LinearizabilityCheck;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SampleHistoryTest {
+  static List<SampleObject<?>> objects() {
+    return SampleObject.all();
+  }
+
+  /**
+   * Memory stands in for time here: a search through all subsets of the timeouts needs far more.
+   */
+  @ParameterizedTest
+  @MethodSource("objects")
+  void with_timeouts_is_explained_in_little_memory(SampleObject<?> object) {
+    History history = new SampleHistory(2_500, 8, 0.02, false, 1).of(object);
+
+    LinearizabilityCheck check =
+        LinearizabilityCheck.of(
+            object.model(), history, new Limits(Duration.ofMinutes(1), 32 << 20));
+
+    assertEquals(Validity.VALID, check.verdict().validity(), check.toString());
+  }
+
+  @ParameterizedTest
+  @MethodSource("objects")
+  void with_a_wrong_read_has_a_short_contradiction_with_that_read(SampleObject<?> object) {
+    History history = new SampleHistory(500, 5, 0, true, 1).of(object);
+
+    List<Operation> found = LinearizabilityCheck.of(object.model(), history).contradiction();
+
+    assertTrue(
+        found.size() <= 20 && found.stream().anyMatch(it -> Objects.equals(it.result(), -1L)),
+        found::toString);
+  }
+}
