@@ -205,6 +205,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return distinguishing(absent, rivals)
         .or(() -> emptyList)
         .or(() -> withoutField)
+        .or(() -> lineWithKey(absent))
         .orElse(whole(absent));
   }
 
@@ -228,6 +229,18 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
                 .thenComparingInt(String::length))
         .map(it -> rule(answer, it))
         .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasOwnStatus));
+  }
+
+  /** For a client that prints a log around its answer: the rest of the last line with the key. */
+  private Optional<String> lineWithKey(Answer answer) {
+    boolean hasLog =
+        answer.text().strip().contains("\n")
+            && answer.text().matches("(?s).*\\d\\d:\\d\\d:\\d\\d.*");
+    return Pattern.compile("\\b" + RequestProbe.ANY_KEY + "\\b(.+)")
+        .matcher(hasLog ? answer.text() : "")
+        .results()
+        .reduce((earlier, later) -> later)
+        .map(it -> rule(answer, "(?m)" + Pattern.quote(it.group(1)) + "$"));
   }
 
   /** Fits only this answer, with any key in place of a probe's, and any leader or term. */

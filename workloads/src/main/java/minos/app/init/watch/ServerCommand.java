@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
@@ -58,6 +59,15 @@ final class ServerCommand {
                             && program.startsWith(it.resolve("../..").normalize())))
                 .isPresent();
     return isOnPath ? Stream.concat(Stream.of(name), seen.stream().skip(1)).toList() : seen;
+  }
+
+  /** Turns {@code conf:lib/*} of a server in the folder {@code a} into {@code a/conf:a/lib/*}. */
+  static String classPathFrom(Path project, Path folder, String classPath) {
+    return Stream.of(classPath.split(":", -1))
+        .map(folder::resolve)
+        .map(it -> it.startsWith(project) ? project.relativize(it) : it)
+        .map(it -> it.toString().isEmpty() ? "." : it.toString())
+        .collect(Collectors.joining(":"));
   }
 
   static boolean isGoRun(List<String> words) {

@@ -224,7 +224,14 @@ public final class WatchedDescription {
           List<String> words = new ArrayList<>(hasVariables ? List.of("env") : List.of());
           WatchedServer server = servers.get(at);
           words.addAll(server.variables());
-          server.words().forEach(word -> words.add(fromProject(server.folder(), word)));
+          for (String word : server.words()) {
+            boolean isClassPath =
+                !words.isEmpty() && words.getLast().matches("-cp|-classpath|--class-path");
+            words.add(
+                isClassPath
+                    ? ServerCommand.classPathFrom(project, server.folder(), word)
+                    : fromProject(server.folder(), word));
+          }
           return words;
         });
     // A first server often takes the default of a port, and then gets the option that the last has.

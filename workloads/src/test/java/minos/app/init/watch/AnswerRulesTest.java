@@ -48,4 +48,17 @@ class AnswerRulesTest {
         text.toString().contains("ok: {status: 200, has: '\"success\": *true'}"), text::toString);
     assertEquals(fails, text.toString().contains("\n  fail:"), text::toString);
   }
+
+  @Test
+  void know_an_absent_key_within_the_log_of_a_client() {
+    String log = "10:00:0%d connected%nget %d, got {%s}%n10:00:09 closed";
+
+    rules.describeRead(
+        List.of(new Answer(200, log.formatted(1, 111111111, RequestProbe.VALUE), "")),
+        111111111,
+        new Answer(200, log.formatted(2, 222222222, ""), ""),
+        222222222);
+
+    assertTrue(text.toString().contains("has: '(?m)\\Q, got {}\\E$'"), text::toString);
+  }
 }

@@ -41,4 +41,11 @@ class ServerCommandTest {
     assertEquals(
         0, ServerCommand.questions("./kv {client}", project, built.plusSeconds(1)).count());
   }
+
+  @Test
+  void names_a_class_path_from_the_project() {
+    assertEquals(
+        "a/conf:a/lib/*:/usr/x.jar",
+        ServerCommand.classPathFrom(Path.of("/p"), Path.of("/p/a"), "conf:lib/*:/usr/x.jar"));
+  }
 }
