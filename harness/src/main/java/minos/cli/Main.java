@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -123,11 +124,13 @@ public final class Main {
       console.print(overview(console, extensions));
       return 0;
     }
-    if (args.length > 1
-        && args[0].equals("check")
-        && Stream.of(args).noneMatch(Main::needsParser)) {
+    Optional<CheckCommand> check =
+        args.length > 1 && args[0].equals("check")
+            ? CheckCommand.withoutParser(console, extensions, List.of(args).subList(1, args.length))
+            : Optional.empty();
+    if (check.isPresent()) {
       try {
-        return new CheckCommand(console, extensions, List.of(args).subList(1, args.length)).call();
+        return check.get().call();
       } catch (BadArguments | FileAccessException e) {
         return failed(console, e);
       }
@@ -139,11 +142,6 @@ public final class Main {
     CommandLine line = new CommandLine(new Minos());
     line.addSubcommand(asked.get());
     return configured(line, console).execute(args);
-  }
-
-  /** Whether a word is an option, or names a file with further words. */
-  private static boolean needsParser(String word) {
-    return word.startsWith("-") || word.startsWith("@");
   }
 
   private static String overview(Console console, InstalledExtensions extensions) {

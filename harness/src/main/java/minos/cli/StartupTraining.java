@@ -8,6 +8,10 @@ import minos.check.search.ParallelLoop;
  * The launcher starts it when it has no such archive.
  */
 public final class StartupTraining {
+  /** Accepts every call. */
+  private static final String MODEL =
+      "sh -c 'while read -r _; do echo \"$0\"; done' '{\"state\": [0]}'";
+
   private StartupTraining() {}
 
   /**
@@ -25,6 +29,7 @@ public final class StartupTraining {
     ParallelLoop.each(2, 2, key -> {}); // as for a history with several keys
     if (!args[0].equals("check")) {
       Main.execute(console, extensions, "check", "--json", args[1]);
+      Main.execute(console, extensions, "check", args[args.length - 1], "--model-program", MODEL);
       Main.execute(console, extensions, "--version");
       Main.execute(console, extensions, "--help");
       Main.execute(

@@ -111,10 +111,29 @@ public final class CheckCommand implements Callable<Integer> {
     this.extensions = extensions;
   }
 
-  /** A check of these files without options; picocli is not needed then. */
-  public CheckCommand(Console console, InstalledExtensions extensions, List<String> files) {
-    this(console, extensions);
-    this.arguments = files;
+  /**
+   * The command for some files, and perhaps a model program after them; empty if the words need
+   * picocli.
+   */
+  public static Optional<CheckCommand> withoutParser(
+      Console console, InstalledExtensions extensions, List<String> words) {
+    CheckCommand command = new CheckCommand(console, extensions);
+    command.arguments = words;
+    int option = words.size() - 2;
+    if (option > 0
+        && words.get(option).equals(CheckOptions.MODEL_PROGRAM)
+        && !needsParser(words.getLast())) {
+      command.arguments = words.subList(0, option);
+      command.options.useModelProgram(words.getLast());
+    }
+    return command.arguments.stream().anyMatch(CheckCommand::needsParser)
+        ? Optional.empty()
+        : Optional.of(command);
+  }
+
+  /** Whether a word is an option, or names a file with further words. */
+  private static boolean needsParser(String word) {
+    return word.startsWith("-") || word.startsWith("@");
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import minos.app.bench.models.SampleHistory;
+import minos.app.bench.models.SampleClients;
 import minos.app.bench.models.SampleObject;
 import minos.check.Budget;
 import minos.check.Validity;
@@ -101,7 +101,8 @@ record PeerBenchmark(Console console, Optional<String> peer) {
       throws IOException, BadArguments {
     for (int percent : new int[] {0, 2}) {
       for (boolean isWrong : new boolean[] {false, true}) {
-        History history = new SampleHistory(operations, 8, percent / 100.0, isWrong, 1).of(object);
+        History history =
+            new SampleClients(operations, 8, percent / 100.0, isWrong, 1).history(object);
         BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
         String name =
             "own model: %s, %,d, %d %% timeouts%s"

@@ -36,7 +36,10 @@ public record OpaqueExplanation(
 
   public Certificate certificate() {
     Reason evidence =
-        Reason.of("%s, but the state was %s in every possible order.%s%s")
+        Reason.of(
+                possible.size() == 1
+                    ? "%s, but the state was %s in every possible order.%s%s"
+                    : "%s, which fits no possible state: %s.%s%s")
             .formatted(
                 OperationFormatter.neutralPhrase(refused),
                 either(possible),
@@ -98,8 +101,7 @@ public record OpaqueExplanation(
   }
 
   private static String either(List<String> states) {
-    Stream<String> others =
-        states.size() > STATES_MAX ? Stream.of("another that does not fit") : Stream.empty();
+    Stream<String> others = states.size() > STATES_MAX ? Stream.of("others") : Stream.empty();
     return OperationFormatter.either(
         Stream.concat(states.stream().limit(STATES_MAX).map(OperationFormatter::cut), others)
             .toList());

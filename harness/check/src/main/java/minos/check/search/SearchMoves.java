@@ -1,7 +1,11 @@
 package minos.check.search;
 
+import static minos.check.search.ConfigurationBits.all;
+import static minos.check.search.ConfigurationBits.clear;
+import static minos.check.search.ConfigurationBits.has;
+import static minos.check.search.ConfigurationBits.set;
+
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -116,12 +120,6 @@ final class SearchMoves {
     return reductions.dominance()
         ? new SearchConfigurationSet(open.exact(), words - gone, notes)
         : new SearchConfigurationSet(all(words - 1), 0, notes);
-  }
-
-  private static long[] all(int count) {
-    long[] ones = new long[count];
-    Arrays.fill(ones, -1);
-    return ones;
   }
 
   boolean isWrite(int call) {
@@ -394,17 +392,5 @@ final class SearchMoves {
         set(configuration, 1, open.slot(i));
       }
     }
-  }
-
-  private static boolean has(long[] configuration, int base, int bit) {
-    return (configuration[base + (bit >> 6)] & (1L << bit)) != 0;
-  }
-
-  private static void set(long[] configuration, int base, int bit) {
-    configuration[base + (bit >> 6)] |= 1L << bit;
-  }
-
-  private static void clear(long[] configuration, int base, int bit) {
-    configuration[base + (bit >> 6)] &= ~(1L << bit);
   }
 }

@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code minos check} that choose models, checkers and limits. */
 public final class CheckOptions {
+  public static final String MODEL_PROGRAM = "--model-program";
 
   @Option(
       names = "--model",
@@ -52,7 +53,7 @@ public final class CheckOptions {
   private @Nullable Path modelJar;
 
   @Option(
-      names = "--model-program",
+      names = MODEL_PROGRAM,
       paramLabel = "COMMAND",
       description = "Program that is the model of the objects, in any language; Minos runs it.")
   private @Nullable String modelProgram;
@@ -156,6 +157,10 @@ public final class CheckOptions {
     if (asksKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
       throw new BadArguments("Knossos checks linearizability only; drop --checker");
     }
+  }
+
+  public void useModelProgram(String command) {
+    modelProgram = command;
   }
 
   public boolean hasOwnModel() {

@@ -14,7 +14,7 @@ import minos.library.LinearizabilityCheck;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SampleHistoryTest {
+class SampleClientsTest {
   static List<SampleObject<?>> objects() {
     return SampleObject.all();
   }
@@ -25,7 +25,7 @@ class SampleHistoryTest {
   @ParameterizedTest
   @MethodSource("objects")
   void with_timeouts_is_explained_in_little_memory(SampleObject<?> object) {
-    History history = new SampleHistory(2_500, 8, 0.02, false, 1).of(object);
+    History history = new SampleClients(2_500, 8, 0.02, false, 1).history(object);
 
     LinearizabilityCheck check =
         LinearizabilityCheck.of(
@@ -37,7 +37,7 @@ class SampleHistoryTest {
   @ParameterizedTest
   @MethodSource("objects")
   void with_a_wrong_read_has_a_short_contradiction_with_that_read(SampleObject<?> object) {
-    History history = new SampleHistory(500, 5, 0, true, 1).of(object);
+    History history = new SampleClients(500, 5, 0, true, 1).history(object);
 
     List<Operation> found = LinearizabilityCheck.of(object.model(), history).contradiction();
 

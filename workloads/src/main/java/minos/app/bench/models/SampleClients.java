@@ -9,14 +9,14 @@ import minos.library.TimedCall;
 import minos.model.Call;
 
 /**
- * The history of clients that use a {@link SampleObject} without pauses.
+ * Clients that use a {@link SampleObject} without pauses.
  *
  * @param timeouts the share of calls without an answer; half of them take effect
  * @param isWrong whether a read in the last tenth has an impossible result
  */
-public record SampleHistory(
+public record SampleClients(
     int operations, int clients, double timeouts, boolean isWrong, long seed) {
-  public <S> History of(SampleObject<S> object) {
+  public <S> History history(SampleObject<S> object) {
     SplittableRandom random = new SplittableRandom(seed);
     List<TimedCall> calls = new ArrayList<>();
     long[] freeSince = new long[clients];

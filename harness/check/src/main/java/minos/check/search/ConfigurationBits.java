@@ -1,0 +1,28 @@
+package minos.check.search;
+
+import java.util.Arrays;
+
+/**
+ * Bit sets within a configuration, each of which begins at the long with the index {@code base}.
+ */
+final class ConfigurationBits {
+  private ConfigurationBits() {}
+
+  static long[] all(int count) {
+    long[] ones = new long[count];
+    Arrays.fill(ones, -1);
+    return ones;
+  }
+
+  static boolean has(long[] configuration, int base, int bit) {
+    return (configuration[base + (bit >> 6)] & (1L << bit)) != 0;
+  }
+
+  static void set(long[] configuration, int base, int bit) {
+    configuration[base + (bit >> 6)] |= 1L << bit;
+  }
+
+  static void clear(long[] configuration, int base, int bit) {
+    configuration[base + (bit >> 6)] &= ~(1L << bit);
+  }
+}
