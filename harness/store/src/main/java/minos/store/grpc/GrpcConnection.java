@@ -63,7 +63,7 @@ final class GrpcConnection {
             .directExecutor()
             .maxInboundMessageSize(AnswerBuffer.BYTES_MAX);
     if (tls.isEmpty()) {
-      builder.usePlaintext();
+      builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
     } else {
       builder.sslSocketFactory(tls.get().context().getSocketFactory());
       tls.get()

@@ -1,0 +1,86 @@
+package minos.store.grpc;
+
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import javax.net.SocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sockets that lower a server's limit of concurrent streams to what fits an int. Some
+ * servers, such as etcd 3.4.16, announce 2^32 - 1; gRPC's OkHttp transport reads that as -1, and
+ * then never starts a call.
+ */
+final class StreamLimitSocketFactory extends SocketFactory {
+  private static final int HEADER_BYTES = 9;
+  private static final int SETTING_BYTES = 6;
+  private static final byte SETTINGS_FRAME = 4;
+  private static final short MAX_CONCURRENT_STREAMS = 3;
+
+  /** Reads the first frame of HTTP/2, which has the server's settings. */
+  private static byte[] firstFrame(InputStream in) throws IOException {
+    byte[] header = in.readNBytes(HEADER_BYTES);
+    if (header.length < HEADER_BYTES || header[3] != SETTINGS_FRAME) {
+      return header;
+    }
+    byte[] settings = in.readNBytes(ByteBuffer.wrap(header).getInt() >>> Byte.SIZE);
+    ByteBuffer frame =
+        ByteBuffer.allocate(HEADER_BYTES + settings.length).put(header).put(settings);
+    for (int at = HEADER_BYTES; at + SETTING_BYTES <= frame.limit(); at += SETTING_BYTES) {
+      if (frame.getShort(at) == MAX_CONCURRENT_STREAMS && frame.getInt(at + Short.BYTES) < 0) {
+        frame.putInt(at + Short.BYTES, Integer.MAX_VALUE);
+      }
+    }
+    return frame.array();
+  }
+
+  /** Waits for the first frame only when it is read, since a server may wait for the client's. */
+  private static final class Input extends FilterInputStream {
+    private boolean hasBegun;
+
+    Input(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      if (!hasBegun) {
+        hasBegun = true;
+        in = new SequenceInputStream(new ByteArrayInputStream(firstFrame(in)), in);
+      }
+      return in.read(bytes, from, length);
+    }
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, @Nullable InetAddress local, int localPort)
+      throws IOException {
+    return new Socket(host, port, local, localPort) {
+      @Override
+      public InputStream getInputStream() throws IOException {
+        return new Input(super.getInputStream());
+      }
+    };
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) throws IOException {
+    return createSocket(host, port, null, 0);
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, @Nullable InetAddress local, int localPort)
+      throws IOException {
+    return createSocket(InetAddress.getAllByName(host)[0], port, local, localPort);
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) throws IOException {
+    return createSocket(host, port, null, 0);
+  }
+}
