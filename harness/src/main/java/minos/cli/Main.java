@@ -29,6 +29,7 @@ import minos.cli.shrink.ShrinkCommand;
 import minos.cli.suite.MergeCommand;
 import minos.cli.suite.SuiteCommand;
 import minos.cluster.ClusterFailed;
+import minos.local.ProcessGroups;
 import minos.results.FileAccessException;
 import minos.results.SoftwareVersions;
 import minos.text.ClosestMatch;
@@ -77,6 +78,7 @@ public final class Main {
    * {@link System#exit} searches all jars for a logger, which takes 50 ms; main can just return.
    */
   static void exit(int code) {
+    ProcessGroups.endAll();
     boolean isAlone =
         Thread.getAllStackTraces().keySet().stream()
             .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));

@@ -6,9 +6,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts programs in process groups of their own. A terminal sends Ctrl-C to the whole group of
@@ -35,21 +37,39 @@ public final class ProcessGroups {
       done
       """;
 
-  private static final Optional<Process> WATCHDOG = startWatchdog();
+  private static @Nullable Process watchdog;
 
   private ProcessGroups() {}
 
-  private static Optional<Process> startWatchdog() {
+  /** Starts the watchdog at the first call; returns whether it runs. */
+  private static synchronized boolean ensureWatchdog() {
     try {
-      return Optional.of(
-          LocalProgram.of("sh", "-c", SCRIPT, "minos-groups")
-              .detached()
-              .builder()
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start());
+      if (watchdog == null) {
+        watchdog =
+            LocalProgram.of("sh", "-c", SCRIPT, "minos-groups")
+                .detached()
+                .builder()
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+      }
+      return watchdog.isAlive();
     } catch (IOException e) {
-      return Optional.empty(); // No shell here.
+      return false; // No shell here.
+    }
+  }
+
+  /**
+   * For the end of Minos. Java delays its exit by 300 ms while a thread waits for a process, such
+   * as the watchdog.
+   */
+  public static synchronized void endAll() {
+    try {
+      if (watchdog != null) {
+        watchdog.getOutputStream().close();
+      }
+    } catch (IOException e) {
+      // It has ended already.
     }
   }
 
@@ -68,7 +88,7 @@ public final class ProcessGroups {
         ScriptInterpreter.find(words.getFirst(), program.folder().toAbsolutePath().toFile())
             .filter(file -> file.canExecute() && ScriptInterpreter.missing(program).isEmpty());
     if (executable.isEmpty()
-        || WATCHDOG.filter(Process::isAlive).isEmpty()
+        || !ensureWatchdog()
         || CHANGES_USER.matcher(String.join(" ", words)).find()) {
       return streams.apply(program.builder()).start();
     }
@@ -85,7 +105,7 @@ public final class ProcessGroups {
 
   private static synchronized void report(String event, Process process) {
     try {
-      OutputStream input = WATCHDOG.orElseThrow().getOutputStream();
+      OutputStream input = Objects.requireNonNull(watchdog).getOutputStream();
       input.write((event + " " + process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
       input.flush();
     } catch (IOException e) {
