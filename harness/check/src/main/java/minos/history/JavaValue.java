@@ -62,8 +62,9 @@ public record JavaValue(Object value) {
   }
 
   /**
-   * Converts a value so that equal contents are equal: {@code new Point(1, 2)} is {@code {"Point":
-   * {"x": 1, "y": 2}}}, a set a sorted list, an enum its name, and bytes are hexadecimal.
+   * Converts a value so that equal contents are equal: {@code new Point(1, 2)} is {@code
+   * {"my.Point": {"x": 1, "y": 2}}}, a set a sorted list, an enum its type and name, and bytes are
+   * hexadecimal.
    *
    * @throws IllegalArgumentException if a part has another type, and is no JSON value
    */
@@ -75,9 +76,9 @@ public record JavaValue(Object value) {
                 .orElseThrow(() ->
                     new IllegalArgumentException(
                         "cannot read " + given.getClass() + "; open its package"));
-        yield toJson(Map.of(given.getClass().getSimpleName(), fields));
+        yield toJson(Map.of(given.getClass().getName(), fields));
       }
-      case Enum<?> constant -> constant.name();
+      case Enum<?> constant -> constant.getDeclaringClass().getName() + "." + constant.name();
       case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
       case List<?> list -> each(list, JavaValue::toJson);
       case Set<?> set ->
@@ -100,8 +101,20 @@ public record JavaValue(Object value) {
     return Collections.unmodifiableList(changed);
   }
 
+  /**
+   * Shows the content of byte arrays, for which Java prints an address such as {@code [B@75ed9710}.
+   */
+  public static String describe(@Nullable Object value) {
+    String plain = String.valueOf(value);
+    try {
+      return plain.contains("[B@") ? String.valueOf(toJson(value)) : plain;
+    } catch (IllegalArgumentException e) {
+      return plain; // It has parts of other types, too.
+    }
+  }
+
   @Override
   public String toString() {
-    return String.valueOf(value instanceof byte[] ? toJson(value) : value);
+    return describe(value);
   }
 }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import minos.history.JavaValue;
 
 /**
  * The sequential specification of an object: how the object behaves if calls come one after the
@@ -88,7 +89,7 @@ public interface Model<S> {
 
   /** Formats the state briefly, such as {@code 3}, {@code nil} or {@code [1, 2]}. */
   default String describe(S state) {
-    return String.valueOf(state);
+    return JavaValue.describe(state);
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import minos.history.JavaValue;
 
 /**
  * A model whose steps give any number of states. Its own state is the set of all that the object
@@ -13,7 +14,7 @@ public interface NondeterministicModel<S> extends Model<Set<S>> {
   Next<S> next(S state, Call call);
 
   default String describeOne(S state) {
-    return String.valueOf(state);
+    return JavaValue.describe(state);
   }
 
   @Override

@@ -33,6 +33,10 @@ class OwnModelTest {
     RED
   }
 
+  private enum Wine {
+    RED
+  }
+
   private record Entry(String name, Color color) {}
 
   private static final Model<?> POOL =
@@ -61,9 +65,9 @@ class OwnModelTest {
         "INVALID\n"
             + "no order: process 0 called release(501) and got true (ops 1000-1001), but the state"
             + " was 500 in every possible order. The model says: \"only 500 are taken\". Earlier"
-            + " operations (481) are not listed; they leave the state 481.",
+            + " operations (485) are not listed; they leave the state 485.",
         check.toString());
-    assertEquals(20, check.contradiction().size());
+    assertEquals(16, check.contradiction().size());
   }
 
   @Test
@@ -134,5 +138,33 @@ class OwnModelTest {
     String said = LinearizabilityCheck.of(POOL, Histories.of(calls)).toString();
 
     assertTrue(said.startsWith("UNKNOWN\nOnly 1 of 199"), said);
+  }
+
+  @Test
+  void keeps_keys_of_different_types_apart() {
+    History history =
+        Histories.of(
+            List.of(
+                TimedCall.ok(0, "acquire", 1, true, 0, 1).onKey(Color.RED),
+                TimedCall.ok(0, "release", 1, true, 2, 3).onKey(Wine.RED)));
+
+    assertEquals(Validity.INVALID, LinearizabilityCheck.of(POOL, history).verdict().validity());
+  }
+
+  @Test
+  void has_an_early_timeout_in_its_contradiction_if_that_needs_it() {
+    Register builtIn = new Register();
+    Model<?> register = Model.of("own", builtIn::initial, builtIn::step);
+    List<TimedCall> calls = new ArrayList<>(List.of(TimedCall.unknown(1, "write", -1, 0)));
+    IntStream.range(1, 50)
+        .forEach(at -> calls.add(TimedCall.ok(0, "write", at, null, 2L * at, 2L * at + 1)));
+    calls.add(TimedCall.ok(0, "read", null, -1, 200, 201));
+    calls.add(TimedCall.ok(0, "read", null, 49, 202, 203));
+
+    assertTrue(
+        LinearizabilityCheck.of(register, Histories.of(calls))
+            .contradiction()
+            .getFirst()
+            .isUnknown());
   }
 }

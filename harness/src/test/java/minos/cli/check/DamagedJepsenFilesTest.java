@@ -43,4 +43,14 @@ class DamagedJepsenFilesTest {
     CheckedText.of(folder.resolve("jepsen.log"), null, log.replaceFirst(":ok.*", ":o"))
         .assertIs(254, "jepsen.log:3:");
   }
+
+  @Test
+  void the_logs_of_nodes_are_no_histories_in_a_run_that_ended_early() throws IOException {
+    Path node = Files.createDirectories(folder.resolve("20240101T100000.000Z/n1"));
+    Files.writeString(node.resolve("db.log"), "cannot start\n");
+    Files.writeString(
+        node.resolveSibling("jepsen.log"), "WARN [main] jepsen.core: Test crashed!\n");
+
+    assertEquals(2, TestCommandLine.withoutDocker().run("check", folder.toString()).code());
+  }
 }

@@ -98,7 +98,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     S after = model.step(before, kinds.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
-      next = after == before ? state : number(after); // saves the hash for most reads
+      next = after.equals(before) ? state : number(after); // saves the hash for most reads
     }
     if (moves.size() == targets.length) {
       targets = Arrays.copyOf(targets, 2 * targets.length);

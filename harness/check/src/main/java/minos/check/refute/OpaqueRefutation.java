@@ -24,7 +24,8 @@ import minos.history.Operation;
  * ones can lead to stand in for those.
  */
 public final class OpaqueRefutation {
-  private static final int WINDOW = 20;
+  /** Leaves room among 20 for earlier calls of unknown outcome that take effect in the window. */
+  private static final int WINDOW = 16;
 
   private final CallsByObject.SearchInput input;
   private final Calls calls;
@@ -61,6 +62,8 @@ public final class OpaqueRefutation {
     BitSet core = orders.isPresent() ? withoutReads(window, starts) : window;
     BitSet listed =
         where(call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
+    List<WindowOrders.Taken> longest = orders.map(WindowOrders::longest).orElse(List.of());
+    longest.stream().map(WindowOrders.Taken::call).filter(core::get).forEach(listed::set);
     OpaqueExplanation.Before before =
         new OpaqueExplanation.Before(
             where(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
@@ -76,7 +79,7 @@ public final class OpaqueRefutation {
             orders.flatMap(this::reason),
             orders.isPresent());
     List<Step> order =
-        orders.map(WindowOrders::longest).orElse(List.of()).stream()
+        longest.stream()
             .filter(it -> listed.get(it.call()))
             .map(it -> new Step(calls.operation(it.call()), steps.describe(it.state())))
             .toList();

@@ -76,7 +76,7 @@ final class WindowOrders {
     return List.copyOf(statesAtRefusal);
   }
 
-  /** An order of the calls that returned before the refused one. */
+  /** An order of the calls that returned before the refused one, with few of unknown outcome. */
   List<Taken> longest() {
     return longest;
   }
@@ -93,7 +93,10 @@ final class WindowOrders {
     }
     states.set(state);
     if (deadline == calls.returned()[refused]) {
-      longest = statesAtRefusal.isEmpty() ? List.copyOf(order) : longest;
+      longest =
+          statesAtRefusal.isEmpty() || crashed(order) < crashed(longest)
+              ? List.copyOf(order)
+              : longest;
       statesAtRefusal.add(state);
     }
     for (int i = placed.nextClearBit(0);
@@ -119,6 +122,10 @@ final class WindowOrders {
       }
     }
     return false;
+  }
+
+  private long crashed(List<Taken> some) {
+    return some.stream().filter(it -> calls.isCrashed(it.call())).count();
   }
 
   private int firstReturn(BitSet placed) {

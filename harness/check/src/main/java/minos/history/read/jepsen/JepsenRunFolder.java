@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,8 @@ public final class JepsenRunFolder {
   private static final List<String> OTHERS =
       List.of("results.edn", "test.jepsen", "test.fressian", "independent");
 
+  private static final Pattern RUN_NAME = Pattern.compile("\\d{8}T\\d{6}.*|latest|current");
+
   private JepsenRunFolder() {}
 
   /** The history file of the run; empty if the folder is not one of Jepsen's. */
@@ -33,7 +36,13 @@ public final class JepsenRunFolder {
         Stream.concat(HISTORIES.stream(), OTHERS.stream())
             .filter(name -> Files.exists(folder.resolve(name)))
             .count();
-    return known < 2
+    // A run that ended early has only its log, and those of its nodes.
+    boolean isNamedLikeRun =
+        Files.exists(folder.resolve("jepsen.log"))
+            && RUN_NAME
+                .matcher(String.valueOf(folder.toAbsolutePath().normalize().getFileName()))
+                .matches();
+    return known < 2 && !isNamedLikeRun
         ? Optional.empty()
         : HISTORIES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
   }
