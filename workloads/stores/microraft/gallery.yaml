@@ -17,7 +17,7 @@ bugs:
     quick: true
   - version: 0.7
     violation: a former leader with a snapshot never catches up
-    shows: [failed check of liveness]
+    shows: [failed check of invariants]
     needs: [partition]
     fixed: 0.8
     report: https://github.com/MicroRaft/MicroRaft/pull/54
