@@ -22,6 +22,22 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
     return new Symptom(store, finding.kind(), signature, needsTrigger);
   }
 
+  /**
+   * Equality, except that a thread may happen to wait beside those of a deadlock: a hang in {@code
+   * a, b} is also one in {@code a, b, put}. A single function in common may be such a bystander
+   * itself.
+   */
+  public boolean isLike(Symptom other) {
+    List<String> mine = signature.frames();
+    List<String> theirs = other.signature.frames();
+    return equals(other)
+        || (kind == Finding.Kind.HANG
+            && other.kind == kind
+            && store.equals(other.store)
+            && Math.min(mine.size(), theirs.size()) >= 2
+            && (mine.containsAll(theirs) || theirs.containsAll(mine)));
+  }
+
   public String inWords() {
     return needsTrigger ? signature.inWords() : kind.words() + ": " + signature.inWords();
   }

@@ -113,7 +113,7 @@ public final class FindingMatcher {
   public boolean showsReplayedFinding(SuiteCase one, CaseRunResult run) {
     return replayedBy(one)
         .filter(
-            key -> run.occurrences().stream().anyMatch(it -> it.symptom().equals(key.symptom())))
+            key -> run.occurrences().stream().anyMatch(it -> it.symptom().isLike(key.symptom())))
         .isPresent();
   }
 
@@ -122,6 +122,14 @@ public final class FindingMatcher {
    * and its trigger.
    */
   FindingKey keyOf(SuiteCase one, Occurrence occurrence) {
+    if (!occurrence.symptom().needsTrigger()) {
+      return fingerprints.keySet().stream()
+          .filter(key -> key.symptom().isLike(occurrence.symptom()))
+          .min(
+              Comparator.comparing((FindingKey key) -> memory.find(key).isEmpty())
+                  .thenComparingInt(key -> key.symptom().signature().frames().size()))
+          .orElse(occurrence.key());
+    }
     if (!occurrence.key().isProvisional()) {
       return occurrence.key();
     }

@@ -181,8 +181,8 @@ public final class Triage {
                 : new Occurrence(
                     key.symptom(),
                     best.why(),
-                    key.trigger().orElseThrow(),
-                    true,
+                    key.trigger().orElse(best.faults()),
+                    key.trigger().isPresent(),
                     List.of(),
                     best.scenario()));
   }

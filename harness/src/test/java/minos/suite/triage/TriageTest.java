@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
 import minos.results.Scenario;
@@ -311,5 +312,20 @@ class TriageTest {
     Exception refusal =
         assertThrows(IllegalArgumentException.class, () -> ShardMerger.merge(shards));
     assertTrue(refusal.toString().contains("different commits"), refusal::toString);
+  }
+
+  private static CaseReport hang(String... functions) {
+    return failed(
+        seen(
+            new Symptom(
+                "raft-kv", Finding.Kind.HANG, new Signature("stuck", List.of(functions)), false)));
+  }
+
+  @Test
+  void knows_a_deadlock_again_if_another_thread_waits_beside_it() {
+    assertEquals("new hang: stuck, in a, b", night(hang("a", "b", "put"), hang("a", "b")));
+    assertEquals("known hang: stuck, in a, b", night(hang("a", "b", "get")));
+    night(hang("a"), hang("a", "c"));
+    assertEquals(3, memory.findings().size());
   }
 }
