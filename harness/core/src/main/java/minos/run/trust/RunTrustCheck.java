@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.check.Counts;
 import minos.check.SuccessRate;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -81,6 +82,15 @@ public final class RunTrustCheck {
     Doubt.Rank rank = hasChangedNothing(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
         new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, neverSucceeded(result).toList()));
+    if (doubts.isEmpty() && hasEndedBeforeItsFirstChange(result)) {
+      doubts.addAll(
+          Doubt.of(
+              RunCheck.PROGRESS,
+              rank,
+              List.of(
+                  "The clients did not get to their first change; use a longer --time, or a higher"
+                      + " --concurrency.")));
+    }
     doubts.addAll(Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, stalls(result).toList()));
     return doubts;
   }
@@ -113,6 +123,17 @@ public final class RunTrustCheck {
     return hasChangedNothing(result)
         ? rate.neverSucceeded(it -> it.begun() > 0)
         : rate.neverSucceeded();
+  }
+
+  /**
+   * A few reads that time out can use up a short run. A workload that only reads has more
+   * successes.
+   */
+  private static boolean hasEndedBeforeItsFirstChange(RunResult result) {
+    Counts total = Counts.total(result.operations().counts().values());
+    return hasChangedNothing(result)
+        && total.ok() < total.begun()
+        && total.ok() - result.recovery().reads().succeeded() < OPERATIONS_MIN;
   }
 
   private static boolean hasChangedNothing(RunResult result) {

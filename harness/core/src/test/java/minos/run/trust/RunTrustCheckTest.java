@@ -85,6 +85,17 @@ class RunTrustCheckTest {
   }
 
   @Test
+  void is_unknown_when_failed_reads_left_no_time_for_a_change() {
+    runs.concurrency = 1;
+    runs.load = runs.finalReads;
+    runs.sink = op -> runs.system.vice = op.index() == 0 ? Vice.REFUSES_READS : Vice.NONE;
+
+    String reasons = RunTrustCheck.of(runs.run()).verdictOnRun().reasons().toString();
+
+    assertTrue(reasons.contains("did not get to their first change"), reasons);
+  }
+
+  @Test
   void is_unknown_when_a_node_died_of_itself() {
     runs.system.deaths = List.of("n2 died at 3.1 s: disk on fire");
 
