@@ -140,7 +140,11 @@ public record FaultSupport(
 
   /** Whether there are enough nodes for a fault of this type. */
   public boolean canHit(FaultType type) {
-    return type.faults().stream().anyMatch(fault -> fault.affects(nodes));
+    int inOneRole =
+        roles.roles().hit().stream().mapToInt(role -> role.nodes().size()).max().orElse(nodes);
+    boolean isWithinRole = roles.roles().hit().size() > 1 && !type.isBetweenNodes();
+    return type.faults().stream()
+        .anyMatch(fault -> fault.affects(isWithinRole ? inOneRole : nodes));
   }
 
   private static Optional<String> lacking(FaultType type, Map<Capability, String> lacks) {

@@ -85,8 +85,8 @@ record StoreTrialSender(
                 read.request(),
                 read.answer(),
                 read.understood(),
-                "another node has this key: the servers form no cluster, or 'absent' also fits a"
-                    + " refusal",
+                "another node has this key: the servers form no cluster, this one lags, or 'absent'"
+                    + " also fits a refusal",
                 read.isNil()));
         return false;
       }

@@ -179,11 +179,21 @@ final class ServerDescriptionParser {
 
   private static ServerPort port(
       YamlFields root, String name, YamlNode value, List<ServerPort> earlier) {
+    if (value instanceof YamlNode.Sequence list
+        && !list.elements().isEmpty()
+        && list.elements().stream().map(YamlNode::text).allMatch(ServerDescriptionParser::isPort)) {
+      return new ServerPort(
+          name,
+          false,
+          OptionalInt.empty(),
+          "",
+          list.elements().stream().map(it -> Integer.valueOf(it.text())).toList());
+    }
     String text = value.text();
     if (text.equals("optional")) {
       return new ServerPort(name, true, OptionalInt.empty());
     }
-    if (text.matches("\\d{1,5}") && Integer.parseInt(text) <= PORT_MAX) {
+    if (isPort(text)) {
       return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
     }
     Matcher sum = DERIVED_PORT.matcher(text);
@@ -198,6 +208,10 @@ final class ServerDescriptionParser {
         text.contains("{")
             ? "has '%s: %s'; add to an earlier port like this: '{client|+1}'".formatted(name, text)
             : "has '%s: %s'; use '%1$s: optional' or a port number".formatted(name, text));
+  }
+
+  private static boolean isPort(String text) {
+    return text.matches("\\d{1,5}") && Integer.parseInt(text) <= PORT_MAX;
   }
 
   private Map<String, TextTemplate> environment(List<String> known) {

@@ -57,7 +57,9 @@ public final class ProcessWorld implements StoreWorld {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
         .allMatch(port ->
-            port.number().isEmpty() || !List.of("", ServerPort.OF_NODE).contains(port.base()));
+            port.byNode().isEmpty()
+                && (port.number().isEmpty()
+                    || !List.of("", ServerPort.OF_NODE).contains(port.base())));
   }
 
   @Override

@@ -61,6 +61,10 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     List<String> ofSuccess = commonFlags(answers.stream().filter(RequestProbe::hasValue).toList());
     if (!ofSuccess.isEmpty()) {
       text.line("  ok: " + withFlags(found, ofSuccess), "errors may have such a status, too");
+    } else if (request instanceof ClientCommand && found.text().strip().equals(VALUE)) {
+      text.line(
+          "  ok: {status: 0, lacks: '(?i)\\b(err(or)?|warn(ing)?|failed|time(d )?out|refused)\\b'}",
+          "any other output counts as the value");
     }
     Optional<Answer> refusal =
         answers.stream()
@@ -164,7 +168,13 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private String describeValue(Answer found, long key) {
     Optional<String> pointer = pointer(json(found));
     Matcher around = AROUND_VALUE.matcher(found.text().replace("" + key, "{key}"));
-    if (pointer.isEmpty() && around.find()) {
+    if (pointer.isEmpty() && found.text().lines().anyMatch(line -> line.strip().equals(VALUE))) {
+      text.line(
+          "  # "
+              + OPEN
+              + "can it print only the value? Turn off its log, which would count as a part of the"
+              + " value");
+    } else if (pointer.isEmpty() && around.find()) {
       text.line(
           "  value: " + quoted(around.group().replace(VALUE, "{value}")), "the store " + found);
     } else if (pointer.isEmpty()) {

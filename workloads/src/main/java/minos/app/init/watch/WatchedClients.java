@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.app.init.project.DescriptionDraft;
 import minos.app.init.project.DescriptionText;
@@ -41,6 +42,14 @@ record WatchedClients(
         .filter(it -> it.protocol().isPresent())
         .findFirst()
         .orElse(new WatchedClients(examples, Optional.empty(), offered.getFirst(), false));
+  }
+
+  /** Whether the write or the read goes to this server. */
+  boolean asks(WatchedServer server) {
+    return IntStream.concat(
+            IntStream.of(port),
+            examples.stream().flatMapToInt(it -> it.portAmong(server.ports()).stream()))
+        .anyMatch(server.ports()::contains);
   }
 
   /**

@@ -34,7 +34,7 @@ public final class WatchedDescription {
   private final List<WatchedServer> servers;
   private final DescriptionText text;
 
-  private final WatchedServer asked;
+  private final WatchedRoles roles;
   private final WatchedPorts ports;
 
   private final PlaceholderFinder finder;
@@ -45,7 +45,7 @@ public final class WatchedDescription {
     int client = clients.port();
     this.began = began;
     this.keepsPorts = clients.needsFixedPorts();
-    this.asked =
+    WatchedServer asked =
         all.stream()
             .filter(it -> it.ports().contains(client))
             .findFirst()
@@ -62,6 +62,7 @@ public final class WatchedDescription {
             text.line(
                 "# %sdoes this need a role of its own? %s, ports %s"
                     .formatted(OPEN, it.words().getFirst(), it.ports())));
+    this.roles = new WatchedRoles(servers, servers.stream().filter(clients::asks).toList());
     this.ports = WatchedPorts.of(servers, asked.ports().indexOf(client));
     this.finder = new PlaceholderFinder(ports.byServer());
   }
@@ -195,25 +196,10 @@ public final class WatchedDescription {
    */
   private void commandsAndPorts(List<String> forms, String given, boolean hasSetup) {
     boolean areFixed = keepsPorts || (!hasSetup && ports.lacksPeers(given));
-    WatchedRoles roles = new WatchedRoles(servers, asked, areFixed ? ports.irregular() : List.of());
-    if (roles.isOneForAll()) {
-      command(forms);
-    }
+    roles.describe(text, forms, finder.member().isPresent());
     ServerCommand.questions(String.join(" ", forms), project, began)
         .forEach(question -> text.line("# " + OPEN + question));
-    if (roles.ownPorts().isEmpty()) {
-      ports.describe(text, areFixed ? "" : given);
-    }
-    roles.describe(text, forms);
-  }
-
-  private void command(List<String> forms) {
-    if (forms.size() == 1) {
-      text.line("command: " + quoted(forms.getFirst()));
-    } else {
-      text.line("command:", OPEN + "do these also restart a server that has joined before?");
-      forms.forEach(form -> text.line("  - " + quoted(form)));
-    }
+    ports.describe(text, areFixed ? "" : given);
   }
 
   /** The commands as they would be typed in the folder of the project. */
@@ -299,7 +285,7 @@ public final class WatchedDescription {
 
   private List<Integer> clientPorts() {
     return IntStream.range(0, servers.size())
-        .filter(at -> asked.hasProgramOf(servers.get(at)))
+        .filter(at -> roles.servesClients(servers.get(at)))
         .mapToObj(ports.numbers(WatchedPorts.CLIENT)::get)
         .toList();
   }

@@ -56,19 +56,6 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
             .noneMatch(port -> given.contains(port.toString()));
   }
 
-  /** For each server, a list with the numbers that it had; empty if they follow from its number. */
-  List<String> irregular() {
-    return names().stream().allMatch(name -> fromNumber(name).isPresent())
-        ? List.of()
-        : byServer.stream()
-            .map(it ->
-                names().stream()
-                    .map(name -> "{%s: %d}".formatted(name, it.get(name)))
-                    .toList()
-                    .toString())
-            .toList();
-  }
-
   /**
    * A port that a server is not given follows from one that it is given, or from its number.
    *
@@ -86,6 +73,10 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
               .flatMap(base -> PlaceholderFinder.sum(base, numbers(name), numbers(base)).stream())
               .findFirst()
               .or(() -> fromNumber(name));
+      if (sum.isEmpty() && given.isEmpty()) {
+        entries.add("{%s: %s}".formatted(name, numbers(name)));
+        continue;
+      }
       if (sum.isEmpty()) {
         text.line(
             "# %show do the servers learn the ports %s? Pass {%s} to them"

@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import minos.app.init.project.DescriptionText;
+import minos.cluster.StoreChoices;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -15,48 +20,52 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Watched servers")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class WatchedRolesTest {
+  private static final List<WatchedServer> ROUTED =
+      List.of(server("router.py", 8000), server("shard1.py", 8080), server("shard2.py", 8081));
+
+  private final DescriptionText text = new DescriptionText();
+
   private static WatchedServer server(String script, int port) {
     return new WatchedServer(
         List.of(), List.of("python3", script, "" + port), Path.of(""), List.of(port));
   }
 
-  private static String roles(List<WatchedServer> servers, List<String> ownPorts) {
-    DescriptionText text = new DescriptionText();
-    new WatchedRoles(servers, servers.getFirst(), ownPorts)
-        .describe(text, List.of("first", "other"));
+  private String withoutComments() {
     return text.toString().replaceAll("#.*", "").replaceAll("\\s+", " ").strip();
   }
 
   @Test
   void that_are_told_of_no_peer_keep_their_ports() {
-    List<WatchedServer> servers = List.of(server("kv.py", 8000), server("kv.py", 8080));
-    WatchedPorts ports = WatchedPorts.of(servers, 0);
+    WatchedPorts ports = WatchedPorts.of(ROUTED, 0);
+    assertTrue(ports.lacksPeers("kv.py 8081"));
+    assertFalse(ports.lacksPeers("kv.py 8081 --join localhost:8000"));
 
-    assertTrue(ports.lacksPeers("kv.py 8080"));
-    assertFalse(ports.lacksPeers("kv.py 8080 --join localhost:8000"));
+    ports.describe(text, "");
+    text.line("command: ./kv {client}\nclient: {redis: '{address}:{client}'}");
+
+    StoreDescription store =
+        StoreDescriptionParser.read("kv.yaml", text.toString(), Path.of(""), StoreChoices.NONE);
     assertEquals(
-        "roles: server-1: command: first ports: [{client: 8000}] server-2: command: other ports:"
-            + " [{client: 8080}] clients: [server-1, server-2]",
-        roles(servers, ports.irregular()));
+        OptionalInt.of(8080),
+        store.roleOf("n2").initial("n2").server().ports().getFirst().numberAt(2, Map.of()));
   }
 
   @Test
-  void have_one_role_if_programs_and_ports_follow_their_numbers() {
-    List<WatchedServer> servers = List.of(server("node1.py", 8001), server("node2.py", 8002));
+  void have_one_role_if_the_examples_ask_each_program() {
+    new WatchedRoles(ROUTED, ROUTED.subList(0, 2)).describe(text, List.of("any"), false);
 
-    assertEquals(
-        "roles: {server: {count: 2}}", roles(servers, WatchedPorts.of(servers, 0).irregular()));
+    assertEquals("command: any roles: {server: {count: 3}}", withoutComments());
   }
 
   @Test
-  void behind_a_router_get_no_clients_and_the_description_says_so() {
-    List<WatchedServer> servers = List.of(server("router.py", 8001), server("shard.py", 8002));
-    DescriptionText text = new DescriptionText();
+  void behind_a_router_share_a_role_without_clients() {
+    new WatchedRoles(ROUTED, ROUTED.subList(0, 1))
+        .describe(text, List.of("router", "shard"), false);
 
-    new WatchedRoles(servers, servers.getFirst(), List.of()).describe(text, List.of("any"));
-
-    assertTrue(
-        text.toString().matches("(?s).*after: server-1\\nclients: \\[server-1] +# OPEN.*"),
-        text.toString());
+    assertEquals(
+        "roles: role-1: count: 1 command: router role-2: count: 2 command: shard after: role-1"
+            + " clients: [role-1]",
+        withoutComments());
+    assertTrue(text.toString().contains("OPEN: do the other roles serve clients"), text::toString);
   }
 }
