@@ -3,6 +3,7 @@ package minos.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import minos.check.Counterexample;
+import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdicts;
 import minos.model.Call;
@@ -25,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class OwnModelAgainstBruteForceTest {
   private static final int SEEDS = Integer.getInteger("seeds", 1500);
+
+  /** So little memory that many searches must forget states. */
+  private static final Limits TIGHT = new Limits(Duration.ofMinutes(1), 24 << 10);
 
   private enum Input {
     A,
@@ -125,7 +130,9 @@ class OwnModelAgainstBruteForceTest {
                   (state, call) ->
                       Next.anyOf(possible(edges, state, call).stream().map(Edge::to).toList()));
 
-      LinearizabilityCheck check = LinearizabilityCheck.of(model, Histories.of(calls));
+      LinearizabilityCheck check =
+          LinearizabilityCheck.of(
+              model, Histories.of(calls), seed % 2 == 0 ? Limits.DEFAULT : TIGHT);
 
       boolean isValid = hasOrder(edges, 0, calls, new HashSet<>());
       String message = "seed " + seed + ": " + check;

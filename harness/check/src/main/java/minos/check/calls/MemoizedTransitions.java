@@ -2,11 +2,14 @@ package minos.check.calls;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import minos.history.DenseNumbering;
 import minos.model.Access;
 import minos.model.Call;
@@ -20,6 +23,7 @@ import minos.model.Models;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
 import minos.model.Stack;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the state transitions of a model, by state and kind of call, so that each is computed
@@ -39,9 +43,15 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   private final TextsFoundByCalls texts;
   private final Map<HashedState, Integer> numbers = new HashMap<>();
-  private final List<S> states = new ArrayList<>();
+  private final List<@Nullable S> states = new ArrayList<>();
+
+  /** The numbers that stand for a state. */
+  private final BitSet inUse = new BitSet();
+
+  private int firstFree;
+
   private final boolean isOpaque;
-  private final DenseNumbering moves = new DenseNumbering();
+  private DenseNumbering moves = new DenseNumbering();
 
   /** For each of the moves, the state after it. */
   private int[] targets = new int[16];
@@ -94,7 +104,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (isOpaque && Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("interrupted while checking");
     }
-    S before = states.get(state);
+    S before = state(state);
     S after = model.step(before, kinds.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
@@ -128,14 +138,14 @@ final class MemoizedTransitions<S> implements StateTransitions {
         }
       }
       if (unknown.size() > 1) {
-        external.prefetch(states.get(state), unknown);
+        external.prefetch(state(state), unknown);
       }
     }
   }
 
   @Override
   public Optional<String> whyImpossible(int state, int kind) {
-    return model.whyImpossible(states.get(state), kinds.get(kind));
+    return model.whyImpossible(state(state), kinds.get(kind));
   }
 
   @Override
@@ -174,7 +184,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public String describe(int state) {
-    return model.describe(states.get(state));
+    return model.describe(state(state));
   }
 
   @Override
@@ -187,8 +197,26 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return bytes;
   }
 
+  @Override
+  public void retainOnly(BitSet kept) {
+    inUse.and(kept);
+    inUse.set(initial);
+    neverFound = ILLEGAL;
+    firstFree = 0;
+    numbers.values().removeIf(number -> !inUse.get(number));
+    IntStream.range(0, states.size())
+        .filter(number -> !inUse.get(number))
+        .forEach(number -> states.set(number, null));
+    moves = new DenseNumbering();
+    bytes = numbers.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
+  }
+
+  private static long bytesOf(HashedState state) {
+    return STATE_BYTES + ELEMENT_BYTES * state.elements();
+  }
+
   S state(int number) {
-    return states.get(number);
+    return Objects.requireNonNull(states.get(number));
   }
 
   int number(S state) {
@@ -198,7 +226,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (neverFound == ILLEGAL) {
       neverFound = newNumber(state);
     }
-    isMerged |= !states.get(neverFound).equals(state);
+    isMerged |= !state(neverFound).equals(state);
     return neverFound;
   }
 
@@ -206,9 +234,15 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return numbers.computeIfAbsent(
         isOpaque ? HashedState.byContent(state) : HashedState.of(state),
         hashed -> {
-          states.add(state);
-          bytes += STATE_BYTES + ELEMENT_BYTES * hashed.elements();
-          return states.size() - 1;
+          firstFree = inUse.nextClearBit(firstFree);
+          inUse.set(firstFree);
+          if (firstFree == states.size()) {
+            states.add(state);
+          } else {
+            states.set(firstFree, state);
+          }
+          bytes += bytesOf(hashed);
+          return firstFree;
         });
   }
 }

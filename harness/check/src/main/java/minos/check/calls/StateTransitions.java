@@ -1,5 +1,6 @@
 package minos.check.calls;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
@@ -55,6 +56,11 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
 
   /** The estimated memory of all states so far. */
   long bytes();
+
+  /**
+   * Frees the memory of all other states but the initial one; their numbers must not be used again.
+   */
+  default void retainOnly(BitSet states) {}
 
   static <S> StateTransitions of(Model<S> model, List<Call> kinds) {
     return areAccesses(model, kinds)

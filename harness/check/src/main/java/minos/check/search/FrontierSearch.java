@@ -97,6 +97,9 @@ final class FrontierSearch {
         best =
             new LinearizationSearch.Cut(at, search.frontier.stream().map(moves::standing).toList());
       }
+      if (best == null) {
+        search.forgetOldStates();
+      }
       int event = calls.events()[at];
       if ((event & 1) == 0) {
         moves.begin(event >> 1);
@@ -157,6 +160,7 @@ final class FrontierSearch {
         moves.begin(call);
         continue;
       }
+      forgetOldStates();
       if (!judgeReturn(call)) {
         return new SearchResult.Exhausted(call, returned);
       }
@@ -166,6 +170,15 @@ final class FrontierSearch {
       returned++;
     }
     return new SearchResult.Explained();
+  }
+
+  /** With timeouts, a user's model passes through millions of states, of which few come again. */
+  private void forgetOldStates() {
+    if (steps.isOpaque() && budget.isCrowdedBy(steps.bytes())) {
+      BitSet live = new BitSet();
+      frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
+      steps.retainOnly(live);
+    }
   }
 
   /** Advances the frontier over the return of a call; false if time or memory ran out. */

@@ -58,6 +58,11 @@ public final class SearchBudget {
     return memoryIsUp;
   }
 
+  /** Whether a cache of this size leaves too little memory for the search itself. */
+  boolean isCrowdedBy(long bytes) {
+    return bytes > memoryBytes / 8;
+  }
+
   boolean fits(long bytes) {
     memoryIsUp |= bytes > memoryBytes;
     return bytes <= memoryBytes;

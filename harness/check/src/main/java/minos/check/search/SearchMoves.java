@@ -281,7 +281,7 @@ final class SearchMoves {
   private boolean readsNow(int state, int kind) {
     return isEager(kind)
         ? steps.step(state, kind) != StateTransitions.ILLEGAL
-        : outlastsSettling[kind] && !writes[kind] && steps.step(state, kind) == state;
+        : outlastsSettling[kind] && steps.step(state, kind) == state;
   }
 
   private void doReads(long[] configuration) {
@@ -293,7 +293,9 @@ final class SearchMoves {
     }
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);
-      if (!has(configuration, 1, slot) && readsNow(state(configuration), open.kind(i))) {
+      if (!writes[open.kind(i)]
+          && !has(configuration, 1, slot)
+          && readsNow(state(configuration), open.kind(i))) {
         set(configuration, 1, slot);
         note(configuration, open.call(i));
       }

@@ -36,10 +36,14 @@ class SampleClientsTest {
 
   @ParameterizedTest
   @MethodSource("objects")
-  void with_a_wrong_read_has_a_short_contradiction_with_that_read(SampleObject<?> object) {
-    History history = new SampleClients(500, 5, 0, true, 1).history(object);
+  void
+      with_a_wrong_read_has_a_short_contradiction_with_that_read_although_its_states_exceed_the_memory(
+          SampleObject<?> object) {
+    History history = new SampleClients(1_000, 4, 0.005, true, 1).history(object);
 
-    List<Operation> found = LinearizabilityCheck.of(object.model(), history).contradiction();
+    List<Operation> found =
+        LinearizabilityCheck.of(object.model(), history, new Limits(Duration.ofMinutes(1), 1 << 19))
+            .contradiction();
 
     assertTrue(
         found.size() <= 20 && found.stream().anyMatch(it -> Objects.equals(it.result(), -1L)),
