@@ -8,14 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import minos.check.Budget;
 import minos.check.linear.Linearizability;
 import minos.history.History;
 import minos.history.Op;
-import minos.model.Call;
-import minos.model.Model;
+import minos.model.Counter;
 import minos.report.Paint;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
@@ -25,7 +22,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A contradiction of many operations, by a model of the user's own,")
+@DisplayName("A contradiction of many operations")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class LongContradictionTest {
   private static final int BEFORE = 300;
@@ -86,32 +83,8 @@ class LongContradictionTest {
     History history = new History(ops);
     Budget budget = new Budget(Duration.ofSeconds(60), () -> 0);
     return SampleReports.report(
-        history, new Linearizability(new Sum()).check(history, budget), List.of());
-  }
-
-  /** A model as a user may write it, with only the required methods. */
-  private record Sum() implements Model<Long> {
-    @Override
-    public String name() {
-      return "sum";
-    }
-
-    @Override
-    public Long initial() {
-      return 0L;
-    }
-
-    @Override
-    public Optional<Long> step(Long sum, Call call) {
-      if (call.f().equals("add")) {
-        return Optional.of(sum + 1);
-      }
-      return Objects.equals(call.result(), sum) ? Optional.of(sum) : Optional.empty();
-    }
-
-    @Override
-    public String describe(Long sum) {
-      return sum.toString();
-    }
+        history,
+        new Linearizability(new Counter()).onlySearching().check(history, budget),
+        List.of());
   }
 }

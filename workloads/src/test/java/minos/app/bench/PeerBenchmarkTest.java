@@ -23,9 +23,11 @@ class PeerBenchmarkTest {
     assertEquals(0, result.exitCode(), result.text());
     List<String> rows = result.text().lines().skip(1).toList();
     assertTrue(rows.getFirst().matches("register.* VALID +[\\d.]+ +VALID +[\\d.]+"), result.text());
-    assertTrue(rows.getLast().matches("text.* VALID +[\\d.]+ +UNKNOWN +[\\d.]+"), result.text());
+    assertTrue(
+        rows.getLast().matches("own model: bank.* INVALID +[\\d.]+ +UNKNOWN +[\\d.]+"),
+        result.text());
     assertEquals(
-        rows.stream().filter(row -> row.contains("INVALID")).toList(),
+        rows.stream().filter(row -> row.contains("INVALID") && !row.contains("UNKNOWN")).toList(),
         rows.stream().filter(row -> row.endsWith("the verdicts differ")).toList());
     assertTrue(result.text().contains("INVALID"), result.text());
   }
