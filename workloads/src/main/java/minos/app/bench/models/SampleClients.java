@@ -40,12 +40,7 @@ public record SampleClients(
         boolean lies = isWrongDue && call.f().equals("read") && calls.size() > 0.9 * operations;
         calls.add(
             TimedCall.ok(
-                client,
-                call.f(),
-                call.argument(),
-                lies ? (Object) (-1L) : effect.result(),
-                start,
-                end));
+                client, call.f(), call.argument(), lies ? -1L : effect.result(), start, end));
         isWrongDue &= !lies;
         state = effect.state();
       }
