@@ -13,7 +13,7 @@ matrix:
   - faults: available
     fault-schedule: dense
     nodes: [3, 5]
-    seed: 5001..5500
+    seed: 5001..7000
   # A single server has no majority that hides what it loses.
   - faults: available
     fault-schedule: dense

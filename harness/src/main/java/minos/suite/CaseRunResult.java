@@ -110,6 +110,7 @@ public record CaseRunResult(
    * @param p99Micros latency of successful operations; empty if there was none
    * @param recoveryMillis by family of faults, the longest from the end of a fault to the next ok
    * @param faultGroups of the faults that took effect
+   * @param reached how often the run reached each {@link minos.fault.Situation}, by its label
    */
   public record Figures(
       long ok,
@@ -118,9 +119,10 @@ public record CaseRunResult(
       OptionalLong p99Micros,
       Faults faults,
       Map<String, Long> recoveryMillis,
-      List<String> faultGroups) {
+      List<String> faultGroups,
+      Map<String, Integer> reached) {
     static final Figures NONE =
-        new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of(), List.of());
+        new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of(), List.of(), Map.of());
 
     public long ops() {
       return ok + fail + info;

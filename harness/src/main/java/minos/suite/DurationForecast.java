@@ -51,6 +51,16 @@ public final class DurationForecast {
     }
   }
 
+  /**
+   * The least time that a recent run in real time took beyond its configured time; zero before the
+   * first run.
+   */
+  public Duration overhead(SuiteCase one) {
+    Deque<Double> last = seen.getOrDefault(one.option(SuiteCase.WORLD), new ArrayDeque<>());
+    return Duration.ofMillis(
+        (long) (1_000 * last.stream().mapToDouble(Double::doubleValue).min().orElse(0)));
+  }
+
   private double worst(SuiteCase one, double otherwise) {
     Deque<Double> last = seen.getOrDefault(one.option(SuiteCase.WORLD), new ArrayDeque<>());
     return last.stream().mapToDouble(Double::doubleValue).max().orElse(otherwise);

@@ -12,15 +12,22 @@ import java.util.Optional;
  * @param logLines the lines that the logs of servers must have, and must not have
  * @param clientTimeout how long clients wait for an answer, if the user has chosen that
  * @param staleReads what the store promises of its reads; empty if they are linearizable
+ * @param survivesEmptyDisk whether the store promises that a node may return without its files
  */
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,
     LogLines logLines,
     Optional<Duration> clientTimeout,
     StateRequest state,
-    Optional<String> staleReads) {
+    Optional<String> staleReads,
+    boolean survivesEmptyDisk) {
   /** The profile of a store without a description. */
   public static final StoreProfile NONE =
       new StoreProfile(
-          Optional.empty(), LogLines.NONE, Optional.empty(), StateRequest.NONE, Optional.empty());
+          Optional.empty(),
+          LogLines.NONE,
+          Optional.empty(),
+          StateRequest.NONE,
+          Optional.empty(),
+          false);
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Injects faults at the system calls of a node. */
 public interface SystemCalls {
@@ -70,13 +71,26 @@ public interface SystemCalls {
   }
 
   /**
-   * Waits for such a call, and returns when the node is gone or its thread is held.
+   * Waits until a thread of the node is held at such a call.
    *
-   * @return empty if none came within a few seconds
+   * @param isDisarmed ends the wait
+   * @return empty if no such call came in time
    */
-  Optional<Hit> strike(CallPoint wanted) throws FaultNotInjected;
+  Optional<Hit> await(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected;
 
-  /** The kinds of calls that the node made while the last {@link #strike} waited, sorted. */
+  /**
+   * Does what the fault says at the call that {@link #await} has returned: kills the node, fails
+   * the call, or keeps holding it.
+   */
+  void strike() throws FaultNotInjected;
+
+  /**
+   * Sets whether the node leads a cluster that serves clients. Its calls are then routine, and not
+   * those of an election, a catch-up or a recovery.
+   */
+  void setSteady(boolean isSteady);
+
+  /** The kinds of calls that the node made while the last {@link #await} waited, sorted. */
   List<String> seenKinds();
 
   /** Lets a held thread go on. */
@@ -84,6 +98,6 @@ public interface SystemCalls {
 
   Kinds kinds();
 
-  /** Counts hits in a map that other runs use, too; see {@link CallHits}. */
+  /** Counts hits in a map that other runs use, too. */
   default void countHitsIn(Map<String, Integer> shared) {}
 }

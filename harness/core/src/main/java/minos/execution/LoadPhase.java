@@ -12,6 +12,7 @@ import minos.check.online.LinearizabilityViolation;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
 import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
@@ -28,6 +29,7 @@ import minos.run.Coverage;
 import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.run.RunResult;
+import minos.run.StoreMemory;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.FinalCheck;
 import minos.run.loop.Runner;
@@ -52,6 +54,7 @@ final class LoadPhase {
   private final RunRequest request;
   private final RunListener listener;
   private final SecretMasker secrets;
+  private final StoreMemory memory;
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopAsked;
 
@@ -72,7 +75,8 @@ final class LoadPhase {
     }
   }
 
-  LoadPhase(RunRequest request, RunListener listener) {
+  LoadPhase(RunRequest request, RunListener listener, StoreMemory memory) {
+    this.memory = memory;
     this.request = request;
     this.listener = listener;
     this.secrets = new SecretMasker(request.system().secrets());
@@ -95,15 +99,26 @@ final class LoadPhase {
     }
   }
 
-  /** Finds out which ballast the store takes. */
+  /** Finds out which ballast the store accepts, unless an earlier run has done so. */
   BallastProbe.Result probe(Cluster cluster, Time time) {
     BallastLimits wanted =
         request.system() instanceof DescribedStore store
             ? store.ballast(request.test())
             : BallastLimits.OFF;
-    return wanted.valueBytes().isEmpty()
-        ? new BallastProbe.Result(wanted, false)
-        : BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
+    Deployment deployment = request.test().deployment();
+    var setup = new StoreMemory.ProbedSetup(wanted, deployment.world(), deployment.variables());
+    Optional<BallastLimits> known =
+        wanted.valueBytes().isEmpty() ? Optional.of(wanted) : memory.ballastLimits(setup);
+    if (known.isPresent()) {
+      return new BallastProbe.Result(known.get(), false);
+    }
+    BallastProbe.Result probed =
+        BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
+    // A store that took no write at all may only have been slow to start.
+    if (probed.limits().valueBytes().isPresent() && !stopAsked) {
+      memory.addBallastLimits(setup, probed.limits());
+    }
+    return probed;
   }
 
   /** Runs the load on a cluster, and writes the history to the sink. */
@@ -118,7 +133,7 @@ final class LoadPhase {
     try {
       FaultSupport support = request.run().support(cluster.lacks());
       warnOfUnknownLeader(request.test().faults().scheduled(support));
-      RunPlan plan = request.run().plan(cluster).with(ballast);
+      RunPlan plan = request.run().plan(cluster).with(ballast, memory);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.Verdict;
-import minos.cluster.CallHits;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -27,6 +26,7 @@ import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
 import minos.run.BallastLimits;
+import minos.run.StoreMemory;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
@@ -46,22 +46,25 @@ public final class RunExecution {
   private final LoadPhase load;
   private final CheckPhase check;
   private final SecretMasker secrets;
-  private final CallHits hits;
+  private final StoreMemory memory;
   private volatile Optional<Cluster> running = Optional.empty();
   private volatile Optional<Time> loop = Optional.empty();
 
   private volatile boolean cutOff;
 
   public RunExecution(RunRequest request, RunListener listener) {
-    this(request, listener, new CallHits());
+    this(request, listener, new StoreMemory());
   }
 
-  /** Creates one of several runs that share their hits. */
-  public RunExecution(RunRequest request, RunListener listener, CallHits hits) {
-    this.hits = hits;
+  /**
+   * Creates one of several runs that share a memory. A simulated run ignores it, since it must
+   * depend on its seed alone.
+   */
+  public RunExecution(RunRequest request, RunListener listener, StoreMemory shared) {
+    this.memory = request.test().isSimulated() ? new StoreMemory() : shared;
     this.request = request;
     this.listener = listener;
-    this.load = new LoadPhase(request, listener);
+    this.load = new LoadPhase(request, listener, memory);
     this.check = new CheckPhase(request, listener);
     this.secrets = new SecretMasker(request.system().secrets());
   }
@@ -92,6 +95,9 @@ public final class RunExecution {
         LoadPhase.Result ended = run(folder, info, sink);
         secrets.maskLogs(folder.nodes());
         FinishedRun finished = check.checkAndStore(folder, ended);
+        if (finished.outcome().findings().isEmpty()) {
+          memory.addTested(finished.faults(), running.orElseThrow().takeover().toNanos());
+        }
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.data())) {
           Folders.deleteTemporary(folder.data());
         }
@@ -165,7 +171,7 @@ public final class RunExecution {
     try (ActiveFaultJournal journal = journal(folder);
         ProbedCluster probed = probed(folder, time)) {
       Cluster cluster = probed.cluster();
-      hits.shareWith(cluster.nodes(), request.test().deployment());
+      memory.shareCallHits(cluster.nodes());
       RunInfo full =
           info.withCluster(secrets.mask(cluster.description()))
               .ofStore(request.system().storeName());

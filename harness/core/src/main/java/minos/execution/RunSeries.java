@@ -1,20 +1,21 @@
 package minos.execution;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import minos.cluster.CallHits;
 import minos.cluster.ClusterFailed;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.run.ParallelRuns;
+import minos.run.StoreMemory;
 
 /** A series of runs with their files, which the user can stop. */
 public final class RunSeries {
   private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
-  private final CallHits hits = new CallHits();
+  private final Map<String, StoreMemory> memories = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   /**
@@ -42,7 +43,9 @@ public final class RunSeries {
   /** Executes one run, from its start to its verdict. */
   public FinishedRun execute(RunRequest request, RunListener listener)
       throws FileAccessException, ClusterFailed {
-    RunExecution run = new RunExecution(request, listener, hits);
+    StoreMemory memory =
+        memories.computeIfAbsent(request.system().storeName(), any -> new StoreMemory());
+    RunExecution run = new RunExecution(request, listener, memory);
     active.add(run);
     try {
       if (stopped) {

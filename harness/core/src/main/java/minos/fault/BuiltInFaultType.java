@@ -86,7 +86,10 @@ public enum BuiltInFaultType implements FaultType {
           .does(Node::pause)
           .survived()
           .provokes(BugClass.PAUSES)),
-  STOP(kill(Node::stop, Capability.STOP, "SIGTERM, restarted later").provokes(BugClass.STOPS)),
+  STOP(
+      kill(Node::stop, Capability.STOP, "SIGTERM, restarted later")
+          .survived()
+          .provokes(BugClass.STOPS)),
   POWER_LOSS(
       kill(
               Node::losePower,
@@ -115,7 +118,8 @@ public enum BuiltInFaultType implements FaultType {
               Capability.WIPE_RESTART,
               "kill -9 that also deletes the disk, and a restart under the old name, as of a"
                   + " container without a volume; readmitted as a new member later")
-          .notWithFamily()),
+          .notWithFamily()
+          .dense(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(
       crash(CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync")),
   CRASH_AFTER_LOG_FORCE(
@@ -247,7 +251,13 @@ public enum BuiltInFaultType implements FaultType {
       atCall(CallPoint.Then.POWER_LOSS, "power loss before or after a system call on a file")
           .denseWeight(3)),
   STALL_AT_CALL(
-      atCall(CallPoint.Then.GO_ON, "holds one thread at a system call on a file, for up to 3 s"));
+      atCall(CallPoint.Then.GO_ON, "holds one thread at a system call on a file, for up to 3 s")),
+  ERROR_AT_CALL(
+      atCall(
+              CallPoint.Then.FAIL,
+              "fails one write, creation or rename of a file (ENOSPC); restarted later")
+          .notWithFamily()
+          .denseWeight(2));
 
   /** Kept, since a hunt looks faults up by name hundreds of times for each test that it draws. */
   private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.cluster.CallPoint;
 import minos.cluster.Capability;
 import minos.cluster.Roles;
 import minos.fault.target.AutomaticTargetNodes;
@@ -363,5 +364,14 @@ public sealed interface Fault {
     return scope() instanceof ExplicitTargetNodes(List<String> nodes)
         ? Set.copyOf(nodes)
         : Set.of();
+  }
+
+  /**
+   * Whether it waits for its system call while other faults begin and end; see {@link
+   * minos.cluster.CallPoint.When#ARMED}.
+   */
+  default boolean isArmed() {
+    return this instanceof Resolved resolved
+        && resolved.value().callPoints().anyMatch(point -> point.when() == CallPoint.When.ARMED);
   }
 }

@@ -31,6 +31,9 @@ public final class FaultGroups {
     if (type == BuiltInFaultType.STALL_AT_CALL) {
       return Fault.Family.PAUSE.label();
     }
+    if (type == BuiltInFaultType.ERROR_AT_CALL) {
+      return Fault.Family.DISK.label();
+    }
     // To a node, packets that are late or lost look like a short partition.
     if (type.family().has(FamilyTrait.OF_LINKS)) {
       return NETWORK;

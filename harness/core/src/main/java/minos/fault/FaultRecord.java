@@ -1,6 +1,8 @@
 package minos.fault;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -186,5 +188,22 @@ public record FaultRecord(
 
   public boolean healed() {
     return healedNanos() != null;
+  }
+
+  /**
+   * The nodes that are down, paused, or on the smaller side of a partition while the fault is
+   * active.
+   */
+  public Collection<String> nodesTakenAway(List<String> all) {
+    if (fault.type().denseUse() != DenseUse.SEPARATE) {
+      return List.of();
+    }
+    if (fault.family() != Fault.Family.PARTITION) {
+      return nodes();
+    }
+    Collection<List<String>> sides = sides(all);
+    return sides.size() < 2
+        ? List.of()
+        : Collections.min(sides, Comparator.comparingInt(List::size));
   }
 }

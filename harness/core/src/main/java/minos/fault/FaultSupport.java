@@ -31,16 +31,18 @@ import minos.text.ClosestMatch;
  * @param custom names of the faults that its system defines itself
  * @param unpromised the families under which its system promises nothing
  * @param roles tells what the roles of the system lack besides
+ * @param survivesEmptyDisk see {@link minos.cluster.StoreProfile}
  */
 public record FaultSupport(
     int nodes,
     Map<Capability, String> lacks,
     Collection<String> custom,
     Set<Fault.Family> unpromised,
-    StoreVariants roles) {
+    StoreVariants roles,
+    boolean survivesEmptyDisk) {
 
   public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> custom) {
-    this(nodes, lacks, custom, Set.of(), new StoreVariants() {});
+    this(nodes, lacks, custom, Set.of(), new StoreVariants() {}, false);
   }
 
   public FaultSupport(int nodes, Map<Capability, String> lacks) {
@@ -62,14 +64,28 @@ public record FaultSupport(
         Stream.of(Fault.Family.values())
             .filter(family -> system.promisesNothingUnder(family.label()).isPresent())
             .collect(Collectors.toSet()),
-        system);
+        system,
+        system.profile().survivesEmptyDisk());
   }
 
   /** A copy that also lacks these capabilities, each with the reason. */
   public FaultSupport without(Map<Capability, String> more) {
     Map<Capability, String> all = new HashMap<>(lacks);
     all.putAll(more);
-    return new FaultSupport(nodes, all, custom, unpromised, roles);
+    return new FaultSupport(nodes, all, custom, unpromised, roles, survivesEmptyDisk);
+  }
+
+  /**
+   * Whether the system has to survive a type of fault, so that {@link NamedFaults#AVAILABLE}
+   * selects it.
+   */
+  boolean mustSurvive(FaultType type) {
+    if (type == BuiltInFaultType.WIPE_RESTART) {
+      return survivesEmptyDisk;
+    }
+    boolean isUnpromisedDiskError =
+        type == BuiltInFaultType.ERROR_AT_CALL && unpromised.contains(Fault.Family.DISK);
+    return type.isSurvived() && !unpromised.contains(type.family()) && !isUnpromisedDiskError;
   }
 
   /** All types of faults for this system, including those that it does not support. */

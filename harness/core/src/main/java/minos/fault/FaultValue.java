@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import minos.cluster.CallPoint;
 import minos.cluster.Grudge;
 
 /** What a fault has hit, and how hard. Only the history and faults.json hold it as plain data. */
@@ -176,5 +178,16 @@ public sealed interface FaultValue {
     Map<String, B> converted = new TreeMap<>();
     values.forEach((node, value) -> converted.put(node, convert.apply(value)));
     return converted;
+  }
+
+  /** The system calls that the fault strikes; none for other faults. */
+  default Stream<CallPoint> callPoints() {
+    return this instanceof Changes(Map<String, NodeChange> byNode)
+        ? byNode.values().stream()
+            .flatMap(change ->
+                change instanceof NodeChange.AtCall(CallPoint point)
+                    ? Stream.of(point)
+                    : Stream.empty())
+        : Stream.empty();
   }
 }

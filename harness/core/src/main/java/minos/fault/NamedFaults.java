@@ -117,10 +117,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     if (names.equals(List.of(AVAILABLE)) && !support.custom().contains(AVAILABLE)) {
       List<NamedFaults> kinds =
-          families(
-                  support,
-                  type -> type.isSurvived() && !support.unpromised().contains(type.family()))
-              .stream()
+          families(support, support::mustSurvive).stream()
               .filter(kind -> support.nodes() > 1 || !kind.family().has(FamilyTrait.NEEDS_PEERS))
               .flatMap(NamedFaults::splitCustom)
               .toList();

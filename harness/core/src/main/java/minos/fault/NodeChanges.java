@@ -44,15 +44,17 @@ final class NodeChanges {
   /** Half of the crashes come without a hold; of a hold, each order of magnitude is as likely. */
   static NodeChange atCall(CallPoint.Then then, Seed seed) {
     boolean goesOn = then == CallPoint.Then.GO_ON;
-    boolean holds = goesOn || seed.child("holds").flip();
+    boolean holds = goesOn || (then.kills() && seed.child("holds").flip());
     long millis =
         holds ? Math.round(Math.pow(goesOn ? 3_000 : 200, seed.child("hold").uniform())) : 0;
     return new NodeChange.AtCall(
         new CallPoint(
             CallPoint.ANY + seed.state(),
-            !goesOn && seed.child("after").flip(),
+            then.kills() && seed.child("after").flip(),
             millis,
             then,
-            !goesOn && seed.child("start").below(5) == 0));
+            then.kills() && seed.child("start").below(5) == 0
+                ? CallPoint.When.AFTER_RESTART
+                : CallPoint.When.NOW));
   }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON trees. */
@@ -80,5 +81,12 @@ public final class JsonTrees {
   /** Parses what Minos itself has written. */
   public static JsonNode parseOwn(String text) {
     return tryParse(text).orElseThrow(() -> new IllegalArgumentException("not JSON: " + text));
+  }
+
+  /** The numbers of an object by their names, sorted; empty if the node is missing. */
+  public static Map<String, Integer> counts(JsonNode object) {
+    Map<String, Integer> counts = new TreeMap<>();
+    object.forEachEntry((name, count) -> counts.put(name, count.asInt()));
+    return counts;
   }
 }

@@ -192,6 +192,10 @@ public final class VerdictJson {
     if (depth.calls().seen() > 0) {
       tested.set("kindsOfCalls", JSON.valueToTree(depth.calls()));
     }
+    depth
+        .situations()
+        .forEach((situation, count) ->
+            tested.withObjectProperty("reached").put(situation.label(), count));
     depth.agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 

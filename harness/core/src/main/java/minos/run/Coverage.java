@@ -23,6 +23,9 @@ public record Coverage(
     ReadBack readBack,
     Depth depth,
     List<NotTested> notTested) {
+  /** With fewer acknowledged changes, most dense faults have nothing to lose. */
+  public static final int ENOUGH_CHANGES = 100;
+
   public static final Coverage NONE =
       new Coverage(
           Map.of(),

@@ -5,11 +5,13 @@ import java.util.Map;
 import minos.check.Verdict;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
+import minos.fault.Situation;
 
 /**
  * How far a run has taken a store below its surface.
  *
  * @param maintenance how often the store was seen to take a snapshot, and so on
+ * @param situations how often each was reached; no entry for those that were not
  * @param agreeing the nodes that have shown the same state after the healing
  * @param verdicts on ballast and replicas; only those that are not valid
  */
@@ -17,10 +19,11 @@ public record Depth(
     Ballast ballast,
     Map<StoreEvent.Kind, Long> maintenance,
     SystemCalls.Kinds calls,
+    Map<Situation, Integer> situations,
     List<String> agreeing,
     List<Verdict> verdicts) {
   public static final Depth NONE =
-      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, List.of(), List.of());
+      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), List.of(), List.of());
 
   /** The names of the verdicts. */
   public static final String BALLAST = "ballast";

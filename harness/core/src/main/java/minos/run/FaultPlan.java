@@ -2,8 +2,10 @@ package minos.run;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import minos.fault.ExcludedFaults;
 import minos.fault.FaultSupport;
+import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultScript;
@@ -19,6 +21,7 @@ import minos.run.PartSeeds.Part;
  * @param canAimAtLeader whether the system tells who leads
  * @param needsEachKind whether the user chose the kinds, so that each must have its turn
  * @param unscheduled those that the user named, but for which the schedule has no place
+ * @param memory what this run and others have tested
  */
 public record FaultPlan(
     List<NamedFaults> kinds,
@@ -27,7 +30,8 @@ public record FaultPlan(
     Seed seed,
     boolean canAimAtLeader,
     boolean needsEachKind,
-    List<NamedFaults> unscheduled) {
+    List<NamedFaults> unscheduled,
+    StoreMemory memory) {
 
   static FaultPlan of(Test test, FaultSupport support, boolean tellsWhoLeads) {
     FaultSelection selected = test.faults();
@@ -44,6 +48,25 @@ public record FaultPlan(
         seed.child("nemesis"),
         tellsWhoLeads,
         !ExcludedFaults.others(selected.names()).equals(List.of(NamedFaults.AVAILABLE)),
-        selected.unscheduled(support));
+        selected.unscheduled(support),
+        new StoreMemory());
+  }
+
+  FaultPlan with(StoreMemory shared) {
+    return new FaultPlan(
+        kinds, schedule, script, seed, canAimAtLeader, needsEachKind, unscheduled, shared);
+  }
+
+  /**
+   * The types of faults that this run may leave out, since Minos chose them and an earlier run has
+   * tested them.
+   */
+  public Set<FaultType> testedByOthers() {
+    return needsEachKind ? Set.of() : memory.testedTypes();
+  }
+
+  /** Whether the faults are drawn during the run, by what the store does. */
+  public boolean isDense() {
+    return script.isEmpty() && schedule.isReactive();
   }
 }

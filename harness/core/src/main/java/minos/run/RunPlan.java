@@ -51,12 +51,12 @@ public record RunPlan(
         new Deep(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
-  /** A copy with the ballast that the store has turned out to take. */
-  public RunPlan with(BallastLimits ballast) {
+  /** A copy with the ballast that the store accepts, and with the memory of its other runs. */
+  public RunPlan with(BallastLimits ballast, StoreMemory memory) {
     return new RunPlan(
         operations,
         clients,
-        faults,
+        faults.with(memory),
         time,
         limits,
         new Deep(

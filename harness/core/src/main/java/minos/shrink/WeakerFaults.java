@@ -30,12 +30,14 @@ public final class WeakerFaults {
           new Replacement(BuiltInFaultType.POWER_LOSS_TORN, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.CRASH_AT_CALL, BuiltInFaultType.KILL),
+          new Replacement(BuiltInFaultType.ERROR_AT_CALL, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.DISK_FLIP_LOG, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.DISK_FLIP_SNAPSHOT, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.POWER_LOSS_TORN, BuiltInFaultType.POWER_LOSS),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.POWER_LOSS),
           new Replacement(BuiltInFaultType.POWER_LOSS_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
+          new Replacement(BuiltInFaultType.ERROR_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
           new Replacement(BuiltInFaultType.KILL, BuiltInFaultType.PAUSE));
 
   private static final List<FaultType> LAGGING =
@@ -66,7 +68,7 @@ public final class WeakerFaults {
         change instanceof NodeChange.AtCall(CallPoint at)
             ? new NodeChange.AtCall(
                 new CallPoint(
-                    at.kind(), at.isAfter(), at.holdMillis(), CallPoint.Then.KILL, at.atStart()))
+                    at.kind(), at.isAfter(), at.holdMillis(), CallPoint.Then.KILL, at.when()))
             : change);
     return new FaultValue.Changes(changes);
   }

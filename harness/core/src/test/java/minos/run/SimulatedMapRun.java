@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.SequentialSchedule;
+import minos.fault.schedule.TurnRounds;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -60,10 +60,10 @@ public final class SimulatedMapRun {
   public RunPlan plan() {
     Seed root = new Seed(seed);
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(NODES, Map.of()));
-    SequentialSchedule.Pace pace =
+    Pace pace =
         faultInterval
-            .map(interval -> SequentialSchedule.Pace.every(interval, length))
-            .orElseGet(() -> SequentialSchedule.Pace.within(length, kinds.size()));
+            .map(interval -> Pace.every(interval, length))
+            .orElseGet(() -> Pace.within(length, kinds.size()));
     return new RunPlan(
         new RunPlan.Operations(
             Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),
@@ -75,7 +75,7 @@ public final class SimulatedMapRun {
             faultScript.map(FaultScript::kinds).orElse(kinds),
             faultScript
                 .map(FaultScript::schedule)
-                .orElseGet(() -> SequentialSchedule.of(kinds, pace, root.child("faults"))),
+                .orElseGet(() -> TurnRounds.schedule(kinds, pace, root.child("faults"))),
             faultScript,
             root.child("nemesis"),
             true,

@@ -197,6 +197,13 @@ public final class CaseRunResultFactory {
           .nanosToFirstOk()
           .ifPresent(nanos -> recovery.merge(band.family(), nanos / 1_000_000, Math::max));
     }
+    Map<String, Integer> reached = new TreeMap<>();
+    report
+        .finished()
+        .coverage()
+        .depth()
+        .situations()
+        .forEach((situation, count) -> reached.put(situation.label(), count));
     Percentiles all = report.statistics().all();
     return new CaseRunResult.Figures(
         report.statistics().ok(),
@@ -205,7 +212,8 @@ public final class CaseRunResultFactory {
         all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000),
         faults(faults),
         recovery,
-        faultGroups(faults, Long.MAX_VALUE));
+        faultGroups(faults, Long.MAX_VALUE),
+        reached);
   }
 
   /**

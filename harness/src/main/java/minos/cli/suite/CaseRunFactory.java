@@ -11,13 +11,16 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.SecondOpinionOptions;
-import minos.cluster.CallHits;
 import minos.cluster.World;
 import minos.fault.ExcludedFaults;
+import minos.fault.Situation;
 import minos.generate.Seed;
 import minos.results.FileAccessException;
 import minos.run.RunOptions;
+import minos.run.StoreMemory;
 import minos.suite.SuiteCase;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.PassedRuns;
 
 /** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
 final class CaseRunFactory {
@@ -27,7 +30,7 @@ final class CaseRunFactory {
   private final Path results;
   private final SuiteFolder folder;
   private final boolean chosen;
-  private final CallHits hits = new CallHits();
+  private final Map<String, StoreMemory> memories = new HashMap<>();
   private final Deque<String> free;
   private final Map<Integer, String> inUse = new HashMap<>();
   private final CasePrerequisiteCheck obstacles;
@@ -72,7 +75,11 @@ final class CaseRunFactory {
   CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
     if (one.isSimulated() || !chosen) {
       return new LocalCaseRun(
-          options.parse(one), Long.parseLong(one.option(SuiteCase.SEED)), results, knossos, hits);
+          options.parse(one),
+          Long.parseLong(one.option(SuiteCase.SEED)),
+          results,
+          knossos,
+          memoryOf(one.store()));
     }
     String engine = free.removeFirst();
     inUse.put(index, engine);
@@ -82,6 +89,20 @@ final class CaseRunFactory {
         results,
         engine,
         folder.log(index, attempt));
+  }
+
+  /** Lets the runs aim at the situations that earlier nights have reached least often. */
+  void recall(FindingMemory nights) {
+    for (PassedRuns night : nights.passed()) {
+      for (Situation situation : Situation.values()) {
+        memoryOf(night.store())
+            .addSituation(situation, night.reached().getOrDefault(situation.label(), 0));
+      }
+    }
+  }
+
+  private StoreMemory memoryOf(String store) {
+    return memories.computeIfAbsent(store, any -> new StoreMemory());
   }
 
   /** Makes the Docker engine of a finished run available for the next. */

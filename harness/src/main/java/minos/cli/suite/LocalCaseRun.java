@@ -6,7 +6,6 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.options.ResolvedRun;
-import minos.cluster.CallHits;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
 import minos.execution.RunExecution;
@@ -18,6 +17,7 @@ import minos.results.FinishedRun;
 import minos.run.RunOptions;
 import minos.run.RunResult;
 import minos.run.RunStatus;
+import minos.run.StoreMemory;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
@@ -31,7 +31,7 @@ final class LocalCaseRun implements CaseRun {
   private final RealTime clock = new RealTime();
 
   LocalCaseRun(
-      ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos, CallHits hits)
+      ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos, StoreMemory memory)
       throws BadArguments {
     this.results = results;
     this.store = resolved.system().storeName();
@@ -51,7 +51,7 @@ final class LocalCaseRun implements CaseRun {
                 .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
                 .confirmedBy(knossos),
             started,
-            hits);
+            memory);
   }
 
   @Override

@@ -294,6 +294,7 @@ public final class SuiteCommand implements Callable<Integer> {
             results.folder(),
             folder,
             engines);
+    runs.recall(memory);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
       announce(initialReport, lines, earlier);

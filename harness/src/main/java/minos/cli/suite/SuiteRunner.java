@@ -18,6 +18,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.DurationForecast;
+import minos.suite.LongerRuns;
 import minos.suite.NightBudget;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
@@ -83,9 +84,10 @@ final class SuiteRunner {
       FindingMatcher matcher) {}
 
   /**
-   * @param asRun the case with the seed and the faults of this run
+   * @param asRun the case with the seed, the faults and the time of this run
+   * @param replaced the indexes of the cases whose time it takes; see {@link LongerRuns}
    */
-  private record Started(int index, SuiteCase asRun, CaseRun run) {}
+  private record Started(int index, SuiteCase asRun, CaseRun run, List<Integer> replaced) {}
 
   SuiteRunner(Rules rules, CaseRunFactory runs, SuiteFolder folder, SuitePrinter printer) {
     this.rules = rules;
@@ -177,6 +179,9 @@ final class SuiteRunner {
     while (next.hasNext() && stopReason == null && !stopsAfterFailure()) {
       int index = next.next();
       SuiteCase one = rules.cases().get(index);
+      if (isBeingReplaced(index)) {
+        continue;
+      }
       Optional<String> obstacle = runs.unavailable(one);
       if (obstacle.isPresent()) {
         next.remove();
@@ -237,9 +242,40 @@ final class SuiteRunner {
   }
 
   private void start(int index) throws FileAccessException, BadArguments {
-    SuiteCase behind = behindKnownBugs(index);
+    List<Integer> replaced = casesToReplace(index);
+    SuiteCase behind = LongerRuns.extended(behindKnownBugs(index), replaced.size());
     CaseRun run = runs.start(index, behind, progress.attempts(index).size() + 1);
-    pool.start(new Started(index, behind, run), run::execute);
+    pool.start(new Started(index, behind, run, replaced), run::execute);
+  }
+
+  private List<Integer> casesToReplace(int index) {
+    LongerRuns longer = new LongerRuns(rules.suite().mustRun(), forecast);
+    SuiteCase one = rules.cases().get(index);
+    int count = longer.casesToReplace(one);
+    while (count > 0 && !fitsBudget(LongerRuns.extended(one, count))) {
+      count--;
+    }
+    return pending.stream()
+        .filter(other -> progress.attempts(other).isEmpty() && !isBeingReplaced(other))
+        .filter(other -> longer.canReplace(one, rules.cases().get(other)))
+        .limit(count)
+        .toList();
+  }
+
+  private boolean isBeingReplaced(int index) {
+    return pool.active().stream().anyMatch(started -> started.replaced().contains(index));
+  }
+
+  private void skipReplacedCases(Started passed) {
+    pending.removeAll(passed.replaced());
+    passed
+        .replaced()
+        .forEach(index ->
+            finish(
+                index,
+                CaseReport.unavailable(
+                    rules.cases().get(index),
+                    "the store starts slowly, so a longer run with another seed took its place")));
   }
 
   private SuiteCase behindKnownBugs(int index) {
@@ -272,8 +308,17 @@ final class SuiteRunner {
               : CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;
     }
-    if (stopReason == null && !attempt.ending().isError()) {
-      forecast.took(asked, attempt.times().wall());
+    // A run in real time ends at its first violation, and then says nothing about the length of
+    // others.
+    boolean endedEarly =
+        !asked.isSimulated()
+            && attempt.ending() == CaseRunResult.Ending.INVALID
+            && asked.expects() == SuiteCase.Expectation.VALID;
+    if (stopReason == null && !attempt.ending().isError() && !endedEarly) {
+      forecast.took(ended.asRun(), attempt.times().wall());
+    }
+    if (attempt.ending() == CaseRunResult.Ending.VALID) {
+      skipReplacedCases(ended);
     }
 
     progress.attempted(index, attempt);

@@ -10,8 +10,14 @@ import minos.fault.FaultGroups;
  * later.
  *
  * @param byFaults how many of them had each group of faults
+ * @param reached how often they reached each {@link minos.fault.Situation}, by its label
  */
-public record PassedRuns(Night night, String store, int all, Map<String, Integer> byFaults) {
+public record PassedRuns(
+    Night night,
+    String store,
+    int all,
+    Map<String, Integer> byFaults,
+    Map<String, Integer> reached) {
 
   /**
    * @param runs the groups of faults of each
@@ -24,7 +30,11 @@ public record PassedRuns(Night night, String store, int all, Map<String, Integer
           .distinct()
           .forEach(group -> counts.merge(group, 1, Integer::sum));
     }
-    return new PassedRuns(night, store, runs.size(), counts);
+    return new PassedRuns(night, store, runs.size(), counts, Map.of());
+  }
+
+  public PassedRuns withReached(Map<String, Integer> counts) {
+    return new PassedRuns(night, store, all, byFaults, counts);
   }
 
   /** How many had the rarest of some groups. */

@@ -25,6 +25,7 @@ public final class AttemptJson {
   private static final String SECOND_OPINION = "secondOpinion";
   private static final String OCCURRENCES = "occurrences";
   private static final String FAULT_GROUPS = "faultGroups";
+  private static final String REACHED = "reached";
 
   private AttemptJson() {}
 
@@ -93,6 +94,7 @@ public final class AttemptJson {
     ObjectNode recovery = node.putObject("recoveryMillis");
     figures.recoveryMillis().forEach(recovery::put);
     figures.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
+    figures.reached().forEach((label, count) -> node.withObjectProperty(REACHED).put(label, count));
     NotTestedJson.write(attempt.notTested(), node);
   }
 
@@ -141,6 +143,7 @@ public final class AttemptJson {
         p99.isNumber() ? OptionalLong.of(p99.asLong()) : OptionalLong.empty(),
         faults(node.path("faults")),
         recovery,
-        JsonTrees.texts(node.path(FAULT_GROUPS)));
+        JsonTrees.texts(node.path(FAULT_GROUPS)),
+        JsonTrees.counts(node.path(REACHED)));
   }
 }

@@ -9,9 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.json.JsonTrees;
@@ -51,6 +49,8 @@ public final class FindingJson {
     for (PassedRuns each : nights) {
       ObjectNode node = add(all, each.night()).put("store", each.store()).put("passed", each.all());
       each.byFaults().forEach(node.putObject("passedWith")::put);
+      each.reached()
+          .forEach((label, count) -> node.withObjectProperty("reached").put(label, count));
     }
     return JsonTrees.text(root);
   }
@@ -60,13 +60,13 @@ public final class FindingJson {
   }
 
   private static PassedRuns passedRuns(JsonNode node) {
-    Map<String, Integer> byFaults = new TreeMap<>();
-    node.path("passedWith").forEachEntry((group, count) -> byFaults.put(group, count.asInt()));
+
     return new PassedRuns(
         night(node, "started", "commit"),
         requiredText(node, "store"),
         node.path("passed").asInt(),
-        byFaults);
+        JsonTrees.counts(node.path("passedWith")),
+        JsonTrees.counts(node.path("reached")));
   }
 
   /** Leaves out the scenario, which is a file of its own. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -204,8 +205,14 @@ public final class Triage {
   private PassedRuns passed(String store) {
     List<CaseRunResult> valid =
         validRuns(one -> one.store().equals(store) && one.replay().isEmpty());
+    Map<String, Integer> reached = new TreeMap<>();
+    valid.forEach(run ->
+        run.figures()
+            .reached()
+            .forEach((label, count) -> reached.merge(label, count, Integer::sum)));
     return PassedRuns.of(
-        night, store, valid.stream().map(run -> run.figures().faultGroups()).toList());
+            night, store, valid.stream().map(run -> run.figures().faultGroups()).toList())
+        .withReached(reached);
   }
 
   private List<CaseRunResult> validRuns(Predicate<SuiteCase> wanted) {

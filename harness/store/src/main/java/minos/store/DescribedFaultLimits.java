@@ -70,6 +70,9 @@ record DescribedFaultLimits(StoreDescription store) {
           Capability.WIPE,
           who + " does not define in 'members' how a server that lost its disk rejoins");
     }
+    if (!store.promises().survivesEmptyDisk()) {
+      lacks.put(Capability.WIPE_RESTART, who + " has no 'empty-disk: true' in 'promises'");
+    }
     if (store.withSpares(role).size() == role.nodes().size()) {
       lacks.put(Capability.SPARES, who + " has no spare nodes; a role with 'joins' defines them");
     }

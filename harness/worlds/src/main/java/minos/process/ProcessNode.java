@@ -171,6 +171,9 @@ final class ProcessNode implements ServerNode {
   public void stop() throws FaultNotInjected {
     RunningProgram stopping;
     synchronized (this) {
+      if (state() == State.PAUSED) {
+        resume(); // or it would never handle the signal
+      }
       rememberCrash();
       shouldRun = false;
       stopping = current;

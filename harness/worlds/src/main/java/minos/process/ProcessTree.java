@@ -19,6 +19,7 @@ import minos.local.LocalProgram;
 import minos.local.ProcFolder;
 import minos.local.ProcessGroups;
 import minos.local.ScriptInterpreter;
+import minos.time.Polling;
 import minos.time.RealTime;
 
 /**
@@ -125,10 +126,23 @@ public final class ProcessTree {
     descendants.forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** Stops all processes (SIGTERM) and waits for their end. */
+  /**
+   * Stops all processes (SIGTERM) and waits for their end. The first one gets the chance to stop
+   * the others itself; a wrapper such as {@code go run} or a shell leaves them behind.
+   */
   void stop() throws FaultNotInjected {
+    List<ProcessHandle> descendants = process.descendants().toList();
     process.destroy();
     awaitEnd("SIGTERM", STOP_LIMIT);
+    descendants.forEach(ProcessHandle::destroy);
+    // An orphan that nobody reaps stays alive as a zombie, which has no command.
+    if (!Polling.until(
+        STOP_LIMIT, () -> descendants.stream().allMatch(it -> it.info().command().isEmpty()))) {
+      descendants.forEach(ProcessHandle::destroyForcibly);
+      throw new FaultNotInjected(
+          "a child of process %d is still running %d s after SIGTERM"
+              .formatted(process.pid(), STOP_LIMIT.toSeconds()));
+    }
   }
 
   private void awaitEnd(String signal, Duration limit) throws FaultNotInjected {

@@ -23,6 +23,7 @@ import minos.history.write.HistoryWriter;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunTimeouts;
+import minos.run.StoreMemory;
 import minos.run.loop.Runner;
 import minos.sim.InMemoryRegisterSystem;
 import minos.time.RealTime;
@@ -110,7 +111,14 @@ final class HarnessBenchCommand implements Callable<Integer> {
         new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
         new RunPlan.Clients(CONCURRENCY, 1, 1, false, Optional.empty()),
         new FaultPlan(
-            List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true, true, List.of()),
+            List.of(),
+            FaultSchedule.NONE,
+            Optional.empty(),
+            new Seed(SEED),
+            true,
+            true,
+            List.of(),
+            new StoreMemory()),
         Duration.ofDays(1),
         RunTimeouts.DEFAULT,
         RunPlan.Deep.NONE);

@@ -55,6 +55,11 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     return nodes(fault -> fault.family() == Family.DISK && fault.type().losesData());
   }
 
+  /** The nodes that an armed fault has killed, or may kill at any moment. */
+  Set<String> armed() {
+    return nodes(Fault::isArmed);
+  }
+
   private Set<String> nodes(Predicate<Fault> which) {
     return all.stream()
         .filter(which)

@@ -1,9 +1,11 @@
 package minos.fault.inject;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
@@ -12,8 +14,29 @@ import minos.cluster.SystemCalls;
 import minos.fault.FaultExposure;
 import minos.fault.NodeChange;
 
-/** Kills or holds a node at a system call. */
+/** Kills or holds a node at a system call, or fails the call. */
 final class CallPointInjector implements SingleNodeFaultInjector {
+  private final Object linkLock;
+  private final Predicate<String> hasDamagedData;
+  private final Set<String> nodesWithError = new HashSet<>();
+  private volatile boolean isDisarmed;
+
+  /**
+   * Creates the injector of one cluster.
+   *
+   * @param linkLock is held while links change, whose proof fails if a node goes down meanwhile
+   * @param hasDamagedData tells which nodes may exit at any time
+   */
+  CallPointInjector(Object linkLock, Predicate<String> hasDamagedData) {
+    this.linkLock = linkLock;
+    this.hasDamagedData = hasDamagedData;
+  }
+
+  /** Sets whether an armed fault gives up waiting for its call. From any thread. */
+  void setDisarmed(boolean disarmed) {
+    isDisarmed = disarmed;
+  }
+
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     if (!(change instanceof NodeChange.AtCall(CallPoint wanted))) {
@@ -22,12 +45,19 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     SystemCalls calls = calls(node);
     SystemCalls.Hit hit =
         calls
-            .strike(wanted)
+            .await(wanted, () -> isDisarmed && wanted.when() == CallPoint.When.ARMED)
             .orElseThrow(() ->
                 new FaultNotApplicableException(
                     node.name() + " " + whyMissed(wanted, calls.seenKinds())));
+    if (wanted.then() == CallPoint.Then.FAIL) {
+      nodesWithError.add(node.name());
+      node.mayEnd(true);
+    }
+    synchronized (linkLock) {
+      calls.strike();
+    }
     Node.State state = node.state();
-    if (wanted.then() != CallPoint.Then.GO_ON && !state.isGone()) {
+    if (wanted.then().kills() && !state.isGone()) {
       throw new FaultNotInjected(node.name() + " is " + state + " after its kill");
     }
     List<String> evidence =
@@ -57,6 +87,12 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   @Override
   public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
     calls(node).release();
+    if (nodesWithError.remove(node.name())) {
+      // A server may rightly exit or refuse all writes after an error, until an operator restarts
+      // it.
+      node.kill();
+      node.mayEnd(hasDamagedData.test(node.name()));
+    }
     if (node.state() == Node.State.GONE && !still.contains(node.name())) {
       node.start();
     }

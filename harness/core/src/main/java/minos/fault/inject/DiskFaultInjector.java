@@ -22,9 +22,9 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
   private final Cluster cluster;
   private final FileCorruptor corruptor;
 
-  DiskFaultInjector(Cluster cluster) {
+  DiskFaultInjector(Cluster cluster, FileCorruptor corruptor) {
     this.cluster = cluster;
-    this.corruptor = new FileCorruptor(cluster);
+    this.corruptor = corruptor;
   }
 
   @Override

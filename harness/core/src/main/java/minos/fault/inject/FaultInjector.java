@@ -3,6 +3,7 @@ package minos.fault.inject;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
@@ -40,6 +41,9 @@ final class FaultInjector {
   private final MembershipChangeInjector members;
   private final UpgradeInjector upgrades;
   private final CustomFaultInjector custom;
+  private final GracefulStopInjector stops;
+  private final CallPointInjector calls;
+  private final Object linkLock = new Object();
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
@@ -49,15 +53,18 @@ final class FaultInjector {
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
+    stops = new GracefulStopInjector(kills);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
     permanentKills = new ProcessFaultInjector(cluster, State.LOST, node -> {});
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
-    disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster), limit);
+    FileCorruptor corruptor = new FileCorruptor(cluster);
+    disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), limit);
+    calls = new CallPointInjector(linkLock, corruptor::hasDamagedData);
     // The nodes of a cluster have either kind of crash points.
     boolean hasCalls = cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
-            cluster, hasCalls ? new CallPointInjector() : new CrashPointInjector(cluster), limit);
+            cluster, hasCalls ? calls : new CrashPointInjector(cluster), limit);
     wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requests), limit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
     members = new MembershipChangeInjector(cluster, requests, limit);
@@ -72,8 +79,8 @@ final class FaultInjector {
     // Clocks and disks are prepared at the start, so those of spares that joined later are not.
     boolean hitsSpares = !fault.needs().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
-    return inject(
-        fault, new TargetChooser(cluster, roles, active.leaders(), fault.role()), active, seed);
+    TargetChooser chooser = new TargetChooser(cluster, roles, active.leaders(), fault.role());
+    return lockingLinks(fault.family(), () -> inject(fault, chooser, active, seed));
   }
 
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
@@ -105,11 +112,33 @@ final class FaultInjector {
     }
   }
 
+  /** Keeps an armed fault from killing its node in the middle of a change of links. */
+  private FaultOutcome lockingLinks(Family family, Supplier<FaultOutcome> change) {
+    if (!family.has(FamilyTrait.OF_LINKS)) {
+      return change.get();
+    }
+    synchronized (linkLock) {
+      return change.get();
+    }
+  }
+
+  /** See {@link CallPointInjector#setDisarmed}. */
+  void setDisarmed(boolean disarmed) {
+    calls.setDisarmed(disarmed);
+  }
+
+  private TargetedFaultInjector killInjector(FaultType type) {
+    if (type == BuiltInFaultType.STOP) {
+      return stops;
+    }
+    return type == BuiltInFaultType.KILL_FOR_GOOD ? permanentKills : kills;
+  }
+
   private TargetedFaultInjector injector(FaultType type) {
     return switch (type.family()) {
       case PARTITION -> partitions;
       case PACKETS -> packets;
-      case KILL -> type == BuiltInFaultType.KILL_FOR_GOOD ? permanentKills : kills;
+      case KILL -> killInjector(type);
       case PAUSE -> pauses;
       case CLOCK -> clocks;
       case DISK -> disks;
@@ -129,7 +158,8 @@ final class FaultInjector {
    * @param hitLater tells which nodes a newer fault has ended or paused meanwhile
    */
   FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hitLater) {
-    return healOnly(family, active, hitLater).and(custom.healDelayed(active));
+    return lockingLinks(family, () -> healOnly(family, active, hitLater))
+        .and(custom.healDelayed(active));
   }
 
   private FaultOutcome healOnly(Family family, ActiveFaults active, Predicate<String> hitLater) {
@@ -140,7 +170,11 @@ final class FaultInjector {
       case PACKETS -> packets.heal(active);
       case KILL ->
           kills.heal(
-              hitLater.or(still::contains).or(wiped::contains).or(active.damaged()::contains),
+              hitLater
+                  .or(still::contains)
+                  .or(wiped::contains)
+                  .or(active.damaged()::contains)
+                  .or(active.armed()::contains),
               active.nodes(Family.PAUSE));
       case PAUSE -> pauses.heal(hitLater.or(still::contains), Set.of());
       case CLOCK -> clocks.heal(still, wiped);

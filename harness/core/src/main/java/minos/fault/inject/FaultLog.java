@@ -201,6 +201,9 @@ final class FaultLog {
    * it will end or pause.
    */
   private static Optional<Fault.Resolved> chosen(Entry entry) {
+    if (entry.fault instanceof Fault.Resolved resolved && resolved.isArmed()) {
+      return Optional.of(resolved);
+    }
     Fault as = entry.fault.unresolved();
     Set<String> nodes = isOfProcesses(as) ? FaultFootprint.nodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();

@@ -44,8 +44,14 @@ final class FileCorruptor {
   /** The nodes to heal, also those that turned out to have no file to corrupt. */
   private final Set<String> touched = new HashSet<>();
 
+  private final Set<String> withDamagedData = new HashSet<>();
+
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
+  }
+
+  boolean hasDamagedData(String node) {
+    return withDamagedData.contains(node);
   }
 
   Injected inject(Node node, NodeChange how) throws FaultNotInjected {
@@ -177,6 +183,7 @@ final class FileCorruptor {
           isRestored ? "the file was restored, and the node started" : "no file was damaged");
     }
     // A server that has taken in damaged data is right to stop whenever it notices that.
+    withDamagedData.add(node.name());
     if (!isGone) {
       return Optional.of(
           original.isFlippedBit() && restoreWhileRunning(node, original)

@@ -114,7 +114,13 @@ public final class Nemesis {
    * these should have healed.
    */
   public void abandonActions() {
+    disarm();
     log.forgetHealings();
+  }
+
+  /** Makes the injection of an armed fault complete soon, even if its system call has not come. */
+  public void disarm() {
+    injector.setDisarmed(true);
   }
 
   /** The actions that heal all active faults; empty if there are none. */
@@ -163,6 +169,9 @@ public final class Nemesis {
   }
 
   private void begin(Fault fault, Optional<FaultTrigger> trigger, Consumer<Completion> done) {
+    if (fault.isArmed()) {
+      injector.setDisarmed(false);
+    }
     journal.breaking(fault, witness.nanos());
     int number = log.begin(fault, witness.nanos(), trigger);
     Seed chance = seed;

@@ -29,6 +29,10 @@ record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFau
 
   @Override
   public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    if (requests.cluster().members().isEmpty()) {
+      node.start(); // the store has promised that the node can return as it is
+      return List.of(node.name() + ": " + node.state());
+    }
     Wish leave = new Wish.Remove(List.of(node.name()));
     // Also if it has no vote: it may have been wiped again while it was still a learner.
     List<String> ignored = requests.members().ask(List.of(leave));

@@ -12,7 +12,7 @@ import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
-import minos.fault.schedule.DenseStep.Purpose;
+import minos.fault.schedule.RoundStep.Purpose;
 import minos.generate.Seed;
 
 /**
@@ -66,17 +66,17 @@ final class DenseRound {
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final StoreView view;
-  private final RoundSteps steps;
+  private final RoundBuilder steps;
 
   /** What heals the faults of the latest move, and those that last until the end of the round. */
-  private final List<DenseStep> moveHeals = new ArrayList<>();
+  private final List<RoundStep> moveHeals = new ArrayList<>();
 
-  private final List<DenseStep> roundHeals = new ArrayList<>();
+  private final List<RoundStep> roundHeals = new ArrayList<>();
 
   /**
    * @param targets whose view tells which kinds of events the store has
    */
-  DenseRound(DenseFaults faults, DenseTargets targets, RoundSteps steps, Seed seed) {
+  DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
     this.faults = faults;
     this.targets = targets;
     this.view = targets.view();
@@ -92,7 +92,7 @@ final class DenseRound {
    * Takes the leader away for longer than a takeover may last: leases and sessions expire only
    * then.
    */
-  List<DenseStep> longSeparation() {
+  List<RoundStep> longSeparation() {
     FaultType type =
         faults
             .draw(FaultType::isBetweenNodes)
@@ -100,7 +100,7 @@ final class DenseRound {
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
-    steps.add(new DenseStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
+    steps.add(new RoundStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
     return finish();
   }
 
@@ -108,21 +108,21 @@ final class DenseRound {
    * Cuts the power of all nodes right after some acknowledged changes, which no replica can then
    * bring back.
    */
-  List<DenseStep> blackout(FaultType type) {
-    steps.add(new DenseStep.Sleep(BEFORE_BLACKOUT_NANOS));
+  List<RoundStep> blackout(FaultType type) {
+    steps.add(new RoundStep.Sleep(BEFORE_BLACKOUT_NANOS));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     roundHeals.add(steps.inject(type, DenseTargets::all));
     return finish();
   }
 
-  List<DenseStep> singleFault() {
+  List<RoundStep> singleFault() {
     roundHeals.add(steps.inject(faults.draw(is(DenseUse.ALONE)).orElseThrow(), DenseTargets::any));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new DenseStep.Pause(2, 0));
+    steps.add(new RoundStep.Work(2));
     return finish();
   }
 
-  List<DenseStep> walk() {
+  List<RoundStep> walk() {
     BACKGROUNDS.forEach(
         family -> background(family, family == Family.PACKETS ? style.packets() : RARELY));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
@@ -157,7 +157,7 @@ final class DenseRound {
               type == BuiltInFaultType.PACKETS_DELAY
                   ? steps.inject(
                       type,
-                      new DenseStep.Inject(
+                      new RoundStep.Inject(
                           (now, election) -> targets.at(now, own).delayed(type, election), true))
                   : steps.inject(type, DenseTargets::any));
         });
@@ -168,7 +168,7 @@ final class DenseRound {
    * end.
    */
   private boolean move(Side side) {
-    List<DenseStep> earlierHeals = List.copyOf(moveHeals);
+    List<RoundStep> earlierHeals = List.copyOf(moveHeals);
     moveHeals.clear();
     boolean losesLeader = separate(side);
     boolean damages =
@@ -187,7 +187,7 @@ final class DenseRound {
     steps.addAll(earlierHeals);
     if (damages) {
       steps.awaitElection();
-      steps.pause(1);
+      steps.work(1);
     } else {
       awaitNextMove(losesLeader);
     }
@@ -204,18 +204,18 @@ final class DenseRound {
    * time had passed.
    */
   private void freeze() {
-    DenseStep resume =
+    RoundStep resume =
         steps.inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
-    DenseStep heal =
+    RoundStep heal =
         steps.inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
     steps.addAll(moveHeals);
     moveHeals.clear();
     moveHeals.add(heal);
     steps.awaitElection();
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new DenseStep.Pause(0.1, 0)); // for the reads that clients send to the former leader
+    steps.add(new RoundStep.Work(0.1)); // for the reads that clients send to the former leader
     steps.add(resume);
-    steps.add(new DenseStep.Pause(0.25, 0));
+    steps.add(new RoundStep.Work(0.25));
   }
 
   /** Returns whether the others have to elect a leader. */
@@ -269,7 +269,7 @@ final class DenseRound {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
     if (steps.chance(style.pauses())) {
-      steps.pause(losesLeader ? 1 : 3);
+      steps.work(losesLeader ? 1 : 3);
     }
   }
 
@@ -278,7 +278,7 @@ final class DenseRound {
     restart((now, type) -> now.nodeOf(event, type));
   }
 
-  private List<DenseStep> finish() {
+  private List<RoundStep> finish() {
     steps.addAll(moveHeals);
     steps.addAll(roundHeals);
     return steps.finish();

@@ -16,7 +16,9 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Decides what kind of {@link DenseRound} comes next.
+ * Decides what kind of dense round comes next. Its steps have no times: they wait for events of the
+ * store, or for a multiple of its election time. So a fast store gets many faults, and a slow one
+ * few.
  *
  * @param selected all faults that may be drawn
  * @param tries for each of their types, the number of rounds that have had it
@@ -33,7 +35,8 @@ record DenseRounds(
     int faults,
     int longRounds,
     int blackouts,
-    Optional<Absence> absence) {
+    Optional<Absence> absence)
+    implements Rounds {
   /** Long rounds take about one part in this many of a run. */
   private static final int LONG_ONE_IN = 8;
 
@@ -68,9 +71,20 @@ record DenseRounds(
     }
   }
 
-  record Drawn(List<DenseStep> steps, DenseRounds rest) {}
+  /**
+   * Creates the dense schedule.
+   *
+   * @param interval the mean time between two faults; empty to follow the store
+   */
+  static FaultSchedule schedule(
+      List<NamedFaults> kinds, Roles roles, Optional<Duration> interval, Seed seed) {
+    return RoundSchedule.of(
+        of(kinds, roles, seed),
+        ElectionTime.of(interval),
+        List.of(new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.START)));
+  }
 
-  static DenseRounds of(List<NamedFaults> kinds, Roles roles, Seed seed) {
+  private static DenseRounds of(List<NamedFaults> kinds, Roles roles, Seed seed) {
     return new DenseRounds(
         kinds.stream().flatMap(kind -> kind.faults().stream()).toList(),
         roles,
@@ -101,28 +115,40 @@ record DenseRounds(
   }
 
   /** The types of the selected faults that still need a turn. */
-  List<FaultType> missing(StoreView view) {
+  private List<FaultType> missing(StoreView view) {
     return types(
-        view.untested().stream()
+        view.tested().missingKinds().stream()
             .filter(kind ->
                 types(List.of(kind)).stream().mapToInt(type -> tries.getOrDefault(type, 0)).sum()
                     < TRIES_MAX)
             .toList());
   }
 
-  /**
-   * @param nanos since the run began
-   */
-  Drawn draw(StoreView view, long nanos) {
+  @Override
+  public boolean isReactive() {
+    return true;
+  }
+
+  @Override
+  public boolean hasFaultsToCome(StoreView view, RoundPosition position) {
+    return !missing(view).isEmpty();
+  }
+
+  @Override
+  public Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos) {
+    return Optional.of(drawRound(view, nanos));
+  }
+
+  private Drawn drawRound(StoreView view, long nanos) {
     List<FaultType> overdue = nanos < OVERDUE_NANOS ? List.of() : required(missing(view));
     List<FaultType> missing = overdue.isEmpty() ? missing(view) : overdue;
     List<FaultType> types = selected.stream().map(Fault::type).distinct().toList();
     DenseFaults drawn = new DenseFaults(types, missing, seed.child("types"));
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
-    RoundSteps steps = new RoundSteps(targets, faults, seed);
+    RoundBuilder steps = new RoundBuilder(targets, faults, seed);
     DenseRound round = new DenseRound(drawn, targets, steps, seed);
     Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
-    if (powerLoss.isPresent() && !view.hasTestedDurability() && blackouts < BLACKOUTS_MAX) {
+    if (powerLoss.isPresent() && !view.tested().durability() && blackouts < BLACKOUTS_MAX) {
       return new Drawn(round.blackout(powerLoss.get()), afterBlackout());
     }
     // Actions are short, and only one that has had its turn can be part of other rounds.
@@ -130,15 +156,12 @@ record DenseRounds(
     Optional<Drawn> aimed =
         lacksAction || !overdue.isEmpty()
             ? Optional.empty()
-            : aimedAtFiles(new MaintenanceRound(drawn, targets, steps), steps, view, nanos);
+            : drawAimedRound(drawn, targets, steps, nanos);
     if (aimed.isPresent()) {
       return aimed.get();
     }
 
-    boolean isLong =
-        round.canSeparate()
-            && (longRounds == 0
-                || (missing.isEmpty() && longRounds * view.takeoverNanos() * LONG_ONE_IN <= nanos));
+    boolean isLong = round.canSeparate() && isLongRoundDue(view, nanos);
     List<FaultType> alone =
         types.stream().filter(type -> type.denseUse() == DenseUse.ALONE).toList();
     boolean isAlone =
@@ -155,7 +178,15 @@ record DenseRounds(
         after(steps, isLong, absence));
   }
 
-  /** Those of families that a run must have, and of which no type has had its turn. */
+  private boolean isLongRoundDue(StoreView view, long nanos) {
+    if (longRounds == 0 && !view.tested().longOutage()) {
+      return true;
+    }
+    return missing(view).isEmpty()
+        && (longRounds + 1) * view.takeoverNanos() * LONG_ONE_IN <= nanos;
+  }
+
+  /** The missing types of families that a run must have, and of which no type has had its turn. */
   private List<FaultType> required(List<FaultType> missing) {
     List<Fault.Family> tested =
         selected.stream().filter(it -> !missing.contains(it.type())).map(Fault::family).toList();
@@ -164,17 +195,29 @@ record DenseRounds(
         .toList();
   }
 
-  /** Empty if it is the turn of another kind of round. */
-  private Optional<Drawn> aimedAtFiles(
-      MaintenanceRound round, RoundSteps steps, StoreView view, long nanos) {
-    boolean hasBallast = view.events().containsKey(StoreEvent.Kind.BALLAST);
-    if (hasBallast && round.canCatchUp() && (absence.isEmpty() || oneIn(3, "catch up"))) {
-      Absence away =
-          absence
-              .map(last -> last.next(view, nanos))
-              .orElseGet(() -> new Absence(seed.child("absence").below(3), nanos));
-      return Optional.of(
-          new Drawn(round.catchUp(away.nanos()), after(steps, false, Optional.of(away))));
+  private Drawn drawSuccession(
+      SuccessionRound round, RoundBuilder steps, StoreView view, long nanos) {
+    SuccessionPlan plan =
+        SuccessionPlan.draw(view.tested().situations(), view.hasBallast(), seed.child("plan"));
+    Absence away =
+        absence
+            .map(last -> last.next(view, nanos))
+            .orElseGet(() -> new Absence(seed.child("absence").below(2), nanos));
+    return new Drawn(
+        round.draw(plan, away.nanos()),
+        after(steps, false, plan.needsSnapshot() ? Optional.of(away) : absence));
+  }
+
+  /** Draws a round that aims at a succession or at files; empty if another kind of round is due. */
+  private Optional<Drawn> drawAimedRound(
+      DenseFaults types, DenseTargets targets, RoundBuilder steps, long nanos) {
+    StoreView view = targets.view();
+    boolean hasBallast = view.hasBallast();
+    MaintenanceRound round = new MaintenanceRound(types, targets, steps);
+    SuccessionRound succession = new SuccessionRound(types, targets, steps);
+    if (succession.isPossible()
+        && ((hasBallast && absence.isEmpty()) || oneIn(hasBallast ? 2 : 3, "succession"))) {
+      return Optional.of(drawSuccession(succession, steps, view, nanos));
     }
     if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
       return Optional.of(new Drawn(round.interruptedAction(), after(steps, false, absence)));
@@ -190,7 +233,7 @@ record DenseRounds(
             ? oneIn(4, "calls") == lacksOthers
             : lacksOnlyCalls || oneIn(hasBallast ? 2 : 8, "calls");
     return round.canStrikeCalls() && (isDue || !hasOthers)
-        ? Optional.of(new Drawn(round.strikesAtCalls(), after(steps, false, absence)))
+        ? Optional.of(new Drawn(round.strikesAtCalls(succession), after(steps, false, absence)))
         : Optional.empty();
   }
 
@@ -203,7 +246,7 @@ record DenseRounds(
         selected, roles, seed, tries, faults + 1, longRounds, blackouts + 1, absence);
   }
 
-  private DenseRounds after(RoundSteps round, boolean wasLong, Optional<Absence> latest) {
+  private DenseRounds after(RoundBuilder round, boolean wasLong, Optional<Absence> latest) {
     Map<FaultType, Integer> tried = new HashMap<>(tries);
     round.used().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(

@@ -1,8 +1,6 @@
 package minos.fault.schedule;
 
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +13,7 @@ import minos.cluster.Grudge;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
-import minos.fault.DenseUse;
 import minos.fault.Fault;
-import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
@@ -61,26 +57,12 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
 
   /** The other nodes in random order, but those first that no fault keeps away. */
   List<String> followers() {
-    Set<String> away = away();
+    Set<String> away = view.away();
     String leader = leader();
     return seed.shuffle(nodes()).stream()
         .filter(node -> !node.equals(leader))
         .sorted(Comparator.comparing(away::contains))
         .toList();
-  }
-
-  /** The nodes that are down, paused, or on the smaller side of a partition. */
-  private Set<String> away() {
-    Set<String> away = new HashSet<>();
-    for (FaultRecord fault : view.active()) {
-      if (fault.fault().type().denseUse() == DenseUse.SEPARATE) {
-        away.addAll(
-            fault.fault().family() == Fault.Family.PARTITION
-                ? Collections.min(fault.sides(nodes()), Comparator.comparingInt(List::size))
-                : fault.nodes());
-      }
-    }
-    return away;
   }
 
   int minority() {
@@ -193,7 +175,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     if (!hitsMainRole(type)) {
       return any(type);
     }
-    Set<String> away = away();
+    Set<String> away = view.away();
     List<String> remaining =
         seed.shuffle(nodes()).stream()
             .filter(node -> !away.contains(node))

@@ -1,11 +1,13 @@
 package minos.fault.schedule;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * How long a store takes to replace its leader: the unit of time of a {@link DenseSchedule}.
+ * How long a store takes to replace its leader: the unit of time of dense faults.
  *
  * @param fixed by the user, in nanoseconds; empty to measure it
  * @param samples the latest measurements, in nanoseconds
@@ -15,6 +17,10 @@ record ElectionTime(OptionalLong fixed, List<Long> samples) {
   private static final long NANOS_MIN = 100_000_000;
 
   private static final int SAMPLES_MAX = 7;
+
+  static ElectionTime of(Optional<Duration> fixed) {
+    return new ElectionTime(fixed.stream().mapToLong(Duration::toNanos).findFirst(), List.of());
+  }
 
   /**
    * One of the shorter times, since other faults get in the way of many elections. Before the first

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.fault.DenseUse;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
@@ -14,13 +15,14 @@ import minos.fault.Fault.Family;
  * The nodes and links that are affected by injecting or healing a fault, as far as known in
  * advance. Changes whose footprints do not overlap can run at the same time.
  *
- * @param parts names of nodes, {@link #LINKS}, {@link #MEMBERS} or {@link #ACTIONS}; empty for
- *     anything
+ * @param parts names of nodes, {@link #LINKS}, {@link #MEMBERS}, {@link #CALLS} or {@link
+ *     #ACTIONS}; empty for anything
  */
 public record FaultFootprint(Set<String> parts) {
   private static final String LINKS = "links";
   private static final String MEMBERS = "members";
   private static final String ACTIONS = "actions";
+  private static final String CALLS = "calls";
 
   /** The footprint of a change that must run alone. */
   private static final FaultFootprint ANYTHING = new FaultFootprint(Set.of());
@@ -39,7 +41,7 @@ public record FaultFootprint(Set<String> parts) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
     if (fault.type().denseUse() == DenseUse.AT_CALL) {
-      return of(nodes(fault), true);
+      return of(nodes(fault), !fault.isArmed()).and(CALLS);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
       return new FaultFootprint(Set.of(ACTIONS)); // so that a kill can interrupt a compaction
@@ -68,6 +70,13 @@ public record FaultFootprint(Set<String> parts) {
     return nodes.contains(Set.<String>of())
         ? Set.of()
         : nodes.stream().flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  private FaultFootprint and(String part) {
+    return parts.isEmpty()
+        ? this
+        : new FaultFootprint(
+            Stream.concat(parts.stream(), Stream.of(part)).collect(Collectors.toSet()));
   }
 
   public boolean overlaps(FaultFootprint other) {

@@ -47,11 +47,7 @@ public interface FaultSchedule {
      * @param rest the schedule after it
      */
     record Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest)
-        implements Next {
-      Begin(FaultAction action, FaultSchedule rest) {
-        this(action, true, true, rest);
-      }
-    }
+        implements Next {}
 
     /** Waits until a time, and then asks the schedule {@code rest}. */
     record Wait(long untilNanos, FaultSchedule rest) implements Next {}
@@ -76,11 +72,6 @@ public interface FaultSchedule {
 
     static Step heal(long nanos, Fault.Family family) {
       return new Step(nanos, new FaultAction.Heal(family), true);
-    }
-
-    /** The same step at a later time. */
-    Step later(long byNanos) {
-      return new Step(nanos + byNanos, action, awaited);
     }
   }
 

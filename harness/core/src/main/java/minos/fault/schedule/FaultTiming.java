@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import minos.cluster.Roles;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;
 
 /**

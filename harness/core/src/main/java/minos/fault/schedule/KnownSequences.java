@@ -7,8 +7,7 @@ import java.util.stream.Stream;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.RoundSchedule.Round;
-import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**

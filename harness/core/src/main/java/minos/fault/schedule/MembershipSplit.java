@@ -8,8 +8,7 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultValue;
 import minos.fault.schedule.FaultSchedule.Step;
-import minos.fault.schedule.RoundSchedule.Round;
-import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**

@@ -1,104 +1,122 @@
 package minos.fault.schedule;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
-import minos.fault.schedule.FaultSchedule.Next;
-import minos.fault.schedule.FaultSchedule.Step;
-import minos.fault.schedule.SequentialSchedule.Pace;
-import minos.generate.Seed;
+import java.util.Optional;
+import minos.cluster.StoreEvent;
+import minos.fault.FaultTrigger;
+import minos.model.Next;
 
 /**
- * Injects faults in rounds, and draws each round when the previous one is over; several faults of a
- * round may be active at once. Ends with the pace's last begin.
- *
- * @param needed number of rounds until each selected fault has had its turn
- * @param number of the next round, from 0
+ * Performs one round of faults after the other, and draws each when the previous one is over. It
+ * runs every {@link SchedulePattern}.
  */
-record RoundSchedule(Draw draw, Pace pace, Seed seed, int needed, int number, CurrentRound current)
+record RoundSchedule(Rounds rounds, ElectionTime election, RoundPosition position, StoreView view)
     implements FaultSchedule {
+  private static final long POLL_NANOS = 50_000_000;
 
-  /** Draws the faults of a round. */
-  interface Draw {
-    Round round(int number, Seed seed);
+  /** Creates a schedule whose rounds go by the clock. */
+  static FaultSchedule of(Rounds rounds) {
+    return of(rounds, ElectionTime.of(Optional.empty()), List.of());
   }
 
-  /**
-   * @param steps in the order of their times, which are relative to the begin of the round
-   * @param nanos how long it takes
-   */
-  record Round(List<Step> steps, long nanos) {
-    /** These steps by their times, and then a pause. Steps of the same time keep their order. */
-    static Round withPause(List<Step> steps, Pace pace, Seed seed) {
-      List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
-      long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
-      return new Round(sorted, sorted.getLast().nanos() + quiet);
-    }
+  static FaultSchedule of(Rounds rounds, ElectionTime election, List<RoundStep> firstSteps) {
+    return new RoundSchedule(rounds, election, RoundPosition.before(firstSteps), StoreView.NOTHING);
   }
 
-  /**
-   * How far the current round has come.
-   *
-   * @param left its remaining steps, with times since the run began
-   * @param isFresh whether no step of it has begun
-   * @param over when it is over
-   * @param asking when the last step began, until it has completed; empty if it is not awaited
-   */
-  record CurrentRound(List<Step> left, boolean isFresh, long over, OptionalLong asking) {
-    CurrentRound afterStep(OptionalLong began) {
-      return new CurrentRound(left.subList(1, left.size()), false, over, began);
-    }
-
-    /**
-     * Delays the remaining steps by the time that the previous step took, so that the intervals
-     * between them stay the same.
-     */
-    CurrentRound later(long nanos) {
-      List<Step> rest = left.stream().map(step -> step.later(nanos)).toList();
-      return new CurrentRound(rest, isFresh, over + nanos, OptionalLong.empty());
-    }
+  @Override
+  public boolean isReactive() {
+    return rounds.isReactive();
   }
 
-  static FaultSchedule of(Draw draw, Pace pace, Seed seed) {
-    return of(draw, pace, seed, 0);
-  }
-
-  static FaultSchedule of(Draw draw, Pace pace, Seed seed, int needed) {
-    CurrentRound none = new CurrentRound(List.of(), false, pace.first(), OptionalLong.empty());
-    return new RoundSchedule(draw, pace, seed, needed, 0, none);
+  @Override
+  public FaultSchedule seeing(StoreView latest) {
+    return new RoundSchedule(rounds, election, position, latest);
   }
 
   @Override
   public boolean hasFaultsToCome() {
-    return number < needed || (number == needed && !current.left().isEmpty());
+    return rounds.hasFaultsToCome(view, position);
   }
 
   @Override
   public Next next(long nanos) {
-    if (current.asking().isPresent()) {
-      return with(current.later(nanos - current.asking().getAsLong())).next(nanos);
+    if (position.reachedNanos().isEmpty()) {
+      return at(position.reachedAt(nanos)).next(nanos);
     }
-    if (current.left().isEmpty()) {
-      return current.over() > pace.last() && number >= needed
-          ? new Next.Done()
-          : nextRound().next(nanos);
+    if (position.steps().isEmpty()) {
+      return rounds
+          .draw(view, position, nanos)
+          .map(round ->
+              new RoundSchedule(round.rest(), election, position.withSteps(round.steps()), view)
+                  .next(nanos))
+          .orElseGet(Next.Done::new);
     }
-    Step step = current.left().getFirst();
-    OptionalLong asking = step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty();
-    return nanos < step.nanos()
-        ? new Next.Wait(step.nanos(), this)
-        : new Next.Begin(
-            step.action(), step.awaited(), current.isFresh(), with(current.afterStep(asking)));
+    long reached = position.reachedNanos().getAsLong();
+    long electionNanos = election.nanos(view.takeoverNanos());
+    StoreWaits waits = new StoreWaits(view, election, reached);
+    return switch (position.steps().getFirst()) {
+      case RoundStep.Await await -> await(await, waits, nanos);
+      case RoundStep.AwaitArmedFault() ->
+          waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
+      case RoundStep.Pause(double elections, long age) ->
+          waitUntil(
+              Math.max(reached + (long) (elections * electionNanos), position.actedNanos() + age),
+              nanos);
+      case RoundStep.Work(double elections) ->
+          waitUntil(reached + (long) (elections * waits.workNanos()), nanos);
+      case RoundStep.Sleep(long length) -> waitUntil(reached + length, nanos);
+      case RoundStep.Until(long time) -> waitUntil(time + position.actionNanos(), nanos);
+      case RoundStep.Inject(var fault, boolean awaited) ->
+          begin(
+              new RoundStep.Perform(
+                  new FaultAction.Inject(fault.apply(view, electionNanos), position.trigger()),
+                  awaited,
+                  false),
+              nanos);
+      case RoundStep.Perform step -> begin(step, nanos);
+    };
   }
 
-  private RoundSchedule with(CurrentRound round) {
-    return new RoundSchedule(draw, pace, seed, needed, number, round);
+  private Next waitUntil(long end, long nanos) {
+    return nanos < end
+        ? new Next.Wait(end, this)
+        : at(position.afterWait(Optional.empty())).next(nanos);
   }
 
-  private RoundSchedule nextRound() {
-    Round round = draw.round(number, seed);
-    CurrentRound fresh = new CurrentRound(round.steps(), true, round.nanos(), OptionalLong.empty());
-    return new RoundSchedule(
-        draw, pace, seed.next(), needed, number + 1, fresh.later(current.over()));
+  private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {
+    boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
+    // Other events may come while a fault is still being injected; writes from before do not count.
+    long from = isWrite ? waits.startNanos() : position.actedNanos();
+    boolean hasCome =
+        isWrite && await.purpose() != RoundStep.Purpose.TRIGGER
+            ? view.hasServed(from)
+            : view.hasSeen(await.event(), from);
+    long deadline = waits.deadline(await);
+    if (!hasCome && nanos < deadline) {
+      return new Next.Await(await.event(), deadline, this);
+    }
+    if (hasCome && waits.isSlowRecovery(await, nanos)) {
+      return at(position.replacingStep(new RoundStep.Sleep(nanos - waits.startNanos())))
+          .next(nanos);
+    }
+    Optional<FaultTrigger> trigger =
+        hasCome ? Optional.of(new FaultTrigger(await.event(), nanos - from)) : Optional.empty();
+    ElectionTime measured =
+        await.purpose() == RoundStep.Purpose.ELECTION && view.hasMajority()
+            ? election.with(nanos - position.actedNanos())
+            : election;
+    return new RoundSchedule(rounds, measured, position.afterWait(trigger), view).next(nanos);
+  }
+
+  private Next begin(RoundStep.Perform step, long nanos) {
+    return new Next.Begin(
+        step.action(),
+        step.awaited(),
+        step.mayWait(),
+        at(position.afterAction(nanos, step.awaited())));
+  }
+
+  private RoundSchedule at(RoundPosition other) {
+    return new RoundSchedule(rounds, election, other, view);
   }
 }

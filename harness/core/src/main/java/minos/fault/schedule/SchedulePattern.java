@@ -22,8 +22,7 @@ import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
-import minos.fault.schedule.RoundSchedule.Round;
-import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /** The schedules that {@code --fault-schedule} offers. */
@@ -133,12 +132,12 @@ public enum SchedulePattern {
     List<String> nodes = roles.main().nodes();
     List<String> all = roles.nodes(NodeRole::isHit);
     return switch (this) {
-      case TURNS -> SequentialSchedule.of(kinds, pace, seed);
-      case POWER_LOSS_FIRST -> SequentialSchedule.withPowerLossFirst(kinds, pace, seed);
+      case TURNS -> TurnRounds.schedule(kinds, pace, seed);
+      case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);
       case ROTATION -> {
         List<List<NamedFaults>> families = families(kinds);
         List<List<NamedFaults>> deal = deal(families);
-        yield RoundSchedule.of(
+        yield TimedRounds.schedule(
             (n, draw) ->
                 n < deal.size()
                     ? together(deal.get(n), pace, draw)
@@ -146,23 +145,24 @@ public enum SchedulePattern {
             pace,
             seed);
       }
-      case DENSE -> DenseSchedule.of(kinds, roles, interval, seed);
-      case BURSTS -> RoundSchedule.of((n, draw) -> burst(kinds, pace, draw), pace, seed);
+      case DENSE -> DenseRounds.schedule(kinds, roles, interval, seed);
+      case BURSTS -> TimedRounds.schedule((n, draw) -> burst(kinds, pace, draw), pace, seed);
       case STAGGERED ->
-          RoundSchedule.of((n, draw) -> staggered(n, kinds, pace, draw), pace, seed, kinds.size());
+          TimedRounds.schedule(
+              (n, draw) -> staggered(n, kinds, pace, draw), pace, seed, kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
             KnownSequences.of(kinds, nodes.size(), pace, seed.child("sequences"));
-        yield RoundSchedule.of(
+        yield TimedRounds.schedule(
             (n, draw) -> known.round(n, nodes, draw), pace, seed, known.needed());
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
-          RoundSchedule.of((n, draw) -> overlapping(kinds, pace, draw), pace, seed);
-      case ROLLING_RESTART -> RoundSchedule.of((n, draw) -> restarts(all, pace), pace, seed);
+          TimedRounds.schedule((n, draw) -> overlapping(kinds, pace, draw), pace, seed);
+      case ROLLING_RESTART -> TimedRounds.schedule((n, draw) -> restarts(all, pace), pace, seed);
       case STAGGERED_KILLS ->
-          RoundSchedule.of((n, draw) -> StaggeredKills.round(n, nodes, pace, draw), pace, seed);
+          TimedRounds.schedule((n, draw) -> StaggeredKills.round(n, nodes, pace, draw), pace, seed);
       case CRASH_LOOP ->
-          RoundSchedule.of((n, draw) -> restarts(sameAgain(all, draw), pace), pace, seed);
+          TimedRounds.schedule((n, draw) -> restarts(sameAgain(all, draw), pace), pace, seed);
     };
   }
 

@@ -6,8 +6,7 @@ import java.util.OptionalLong;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultSchedule.Step;
-import minos.fault.schedule.RoundSchedule.Round;
-import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**

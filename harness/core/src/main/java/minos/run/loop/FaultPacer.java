@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Cluster;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
-import minos.cluster.capability.LeaderSource;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultTrigger;
+import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
@@ -17,6 +20,7 @@ import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
+import minos.run.StoreMemory;
 
 /**
  * Holds a schedule back until its faults can test something, and repeats a round whose fault missed
@@ -45,6 +49,7 @@ final class FaultPacer {
   private final FaultObserver observer;
   private final LeaderRecorder leaders;
   private final long takeoverNanos;
+  private final Roles roles;
   private final List<NamedFaults> untested;
   private FaultSchedule schedule;
   private long delayNanos;
@@ -63,7 +68,7 @@ final class FaultPacer {
 
   FaultPacer(
       RunPlan plan,
-      LeaderSource cluster,
+      Cluster cluster,
       Nemesis nemesis,
       FaultObserver observer,
       LeaderRecorder leaders) {
@@ -72,6 +77,7 @@ final class FaultPacer {
     this.observer = observer;
     this.leaders = leaders;
     this.takeoverNanos = cluster.takeover().toNanos();
+    this.roles = cluster.roles();
     this.schedule = plan.faults().schedule();
     this.untested = new ArrayList<>(plan.faults().kinds());
   }
@@ -113,14 +119,24 @@ final class FaultPacer {
     untested.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && hasTested(fault)));
+    Set<FaultType> testedByOthers = plan.faults().testedByOthers();
+    untested.removeIf(
+        kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
+    boolean hasTestedDurability =
+        nemesis.records().stream()
+            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && hasTested(fault));
+    StoreMemory memory = plan.faults().memory();
     return new StoreView(
+        roles,
         leaders.last(),
         observer.events().latest(delayNanos),
         active,
-        List.copyOf(untested),
         takeoverNanos,
-        nemesis.records().stream()
-            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && hasTested(fault)));
+        new StoreView.Tested(
+            List.copyOf(untested),
+            hasTestedDurability,
+            memory.hasLongOutage(),
+            memory.situations()));
   }
 
   private boolean hasTested(FaultRecord fault) {

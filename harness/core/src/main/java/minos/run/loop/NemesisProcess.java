@@ -44,6 +44,9 @@ final class NemesisProcess {
   /** The event that the schedule is waiting for. */
   private Optional<StoreEvent.Kind> awaited = Optional.empty();
 
+  /** Whether the schedule waits for the call that began last. */
+  private boolean isAwaitingCall;
+
   private boolean healing;
   private boolean stopped;
 
@@ -106,7 +109,11 @@ final class NemesisProcess {
               boolean isAwaited,
               boolean mayWait,
               FaultSchedule rest) -> {
-        if (mustWait(action)) {
+        List<Call> blocking = blockingCalls(action);
+        if (blocking.stream().anyMatch(Call::isArmed)) {
+          nemesis.disarm();
+        }
+        if (!blocking.isEmpty()) {
           return; // the completion of a running call calls this again
         }
         schedule.take(next, now);
@@ -114,7 +121,8 @@ final class NemesisProcess {
           // In simulated time, a call returns only after it has completed.
           Time.Timer ignored = time.after(1, this::startBesides);
         }
-        call(action, this::advance);
+        isAwaitingCall = isAwaited;
+        call(action, isArmed(action) && !isAwaited ? this::advanceUnlessAwaiting : this::advance);
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
         schedule.take(next, now);
@@ -137,18 +145,37 @@ final class NemesisProcess {
     }
   }
 
-  private boolean mustWait(FaultAction action) {
-    if (underWay.isEmpty()) {
-      return false;
+  /**
+   * An armed fault may strike in the middle of another call, which the next step still has to wait
+   * for.
+   */
+  private void advanceUnlessAwaiting() {
+    if (!isAwaitingCall || underWay.isEmpty()) {
+      advance();
     }
-    FaultFootprint own = nemesis.footprint(action);
-    return underWay.values().stream().anyMatch(own::overlaps);
+  }
+
+  private static boolean isArmed(FaultAction action) {
+    return action instanceof FaultAction.Inject inject && inject.fault().isArmed();
+  }
+
+  /** The running calls that have to complete before an action begins. */
+  private List<Call> blockingCalls(FaultAction action) {
+    if (underWay.isEmpty()) {
+      return List.of();
+    }
+    FaultFootprint footprint = nemesis.footprint(action);
+    return underWay.entrySet().stream()
+        .filter(call -> call.getValue().overlaps(footprint))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Ends the schedule; a running call continues. */
   void stop() {
     stopped = true;
     cancelTimer();
+    nemesis.disarm();
   }
 
   /** Whether the schedule has ended and no call is running. */
@@ -235,6 +262,10 @@ final class NemesisProcess {
       return recorder.nanos() - began;
     }
 
+    boolean isArmed() {
+      return NemesisProcess.isArmed(action);
+    }
+
     void giveUp() {
       String why = "no answer within " + limitNanos / 1_000_000 + " ms";
       end(new Completion(Op.Type.INFO, asked.value(), Map.of("error", why)));
@@ -251,7 +282,7 @@ final class NemesisProcess {
       recorder.nemesis(asked, completion);
       underWay.remove(this);
       callNanos += nanos();
-      if (underWay.isEmpty() && action instanceof FaultAction.Inject) {
+      if (underWay.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
         observer.faultBegan(nemesis.records(), recorder.nanos());
       }
       if (action instanceof FaultAction.Heal) {

@@ -39,9 +39,6 @@ import minos.time.Time;
  */
 public final class Runner {
 
-  /** How much longer than planned a run may take until each selected fault has had its turn. */
-  private static final long EXTRA_NANOS_MAX = 60_000_000_000L;
-
   /** The time limit of the final reads if the user has stopped the run. */
   private static final long STOPPED_RECOVERY_NANOS = 5_000_000_000L;
 
@@ -62,6 +59,8 @@ public final class Runner {
   private final ReplicaComparison replicas;
   private final Ticks ticks = new Ticks();
   private final RunSteps steps;
+  private final StoreReactions reactions;
+  private final LoadLength loadLength;
   private Generator workloadFinalReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
@@ -126,25 +125,17 @@ public final class Runner {
     this.replicas = new ReplicaComparison(plan, cluster, time, recorder.changed(), side);
     LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
+    this.reactions = new StoreReactions(plan.faults(), cluster, recorder, leaders, router, rereads);
     Runnable onChange =
         () -> {
-          router.ifPresent(ClientRouter::visitAll);
-          rereads.ifPresent(Rereads::afterFault);
+          reactions.onFaults(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
     this.faults =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
-    if (plan.faults().schedule().isReactive()) {
-      leaders.watchStore(() -> {
-        router.ifPresent(it -> leaders.last().ifPresent(it::elected));
-        processes.reserve().release();
-        router.ifPresent(ClientRouter::visitAll);
-        rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
-      });
-    } else if (ballast.isPresent()) {
-      leaders.watchStore(() -> {});
-    }
+    this.loadLength = new LoadLength(plan, cluster.takeover(), faults, recorder);
+    reactions.watch(processes.reserve(), ballast.isPresent());
   }
 
   private GeneratedOperationStarter generatedLoad() {
@@ -284,11 +275,7 @@ public final class Runner {
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
     boolean faultsPending = scripted && !faults.isOver();
-    long planned = plan.time().toNanos();
-    long overtime = recorder.nanos() - planned;
-    return overtime >= EXTRA_NANOS_MAX
-        || (overtime >= 0 && !faults.needsMoreLoad(planned, overtime))
-        || (load.isEmpty() && processes.open() == 0 && !faultsPending);
+    return loadLength.isReached() || (load.isEmpty() && processes.open() == 0 && !faultsPending);
   }
 
   private void beginFinalReads() {
@@ -390,6 +377,7 @@ public final class Runner {
         ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
         recorder.observer().events().maintenance(),
         SystemCalls.Kinds.of(cluster.nodes()),
+        reactions.situations(),
         replicas.agreeing(),
         Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
             .toList());

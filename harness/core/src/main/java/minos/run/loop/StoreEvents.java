@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.StoreView;
@@ -18,6 +19,11 @@ final class StoreEvents {
   /** How often each kind of maintenance has happened. */
   Map<StoreEvent.Kind, Long> maintenance() {
     return new EnumMap<>(maintenance);
+  }
+
+  /** The latest event of a kind that has occurred. */
+  StoreView.Seen latestOf(StoreEvent.Kind kind) {
+    return Objects.requireNonNull(latest.get(kind));
   }
 
   void listen(Consumer<StoreEvent.Kind> listener) {

@@ -10,7 +10,9 @@ import minos.cluster.StoreEvent;
 import minos.fault.BugClass;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.Situation;
 import minos.run.BallastLimits;
+import minos.run.Coverage;
 import minos.run.Depth;
 import minos.run.RunPlan;
 import minos.run.RunResult;
@@ -31,7 +33,16 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
       "lower the store's threshold; Minos looks in its output and its 'files'";
 
   Stream<NotTested> entries() {
-    return Stream.of(spared(), maintenance(), ballast(), replicas(), sizes(), outages(), checks())
+    return Stream.of(
+            spared(),
+            fewChanges(),
+            situations(),
+            maintenance(),
+            ballast(),
+            replicas(),
+            sizes(),
+            outages(),
+            checks())
         .flatMap(entries -> entries);
   }
 
@@ -49,6 +60,39 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
                 "the loss of " + data.what(),
                 "Minos takes that for durable",
                 data.remedy()));
+  }
+
+  private Stream<NotTested> fewChanges() {
+    long changes = result.operations().coverage().total().changes();
+    return result.asked().isDense() && changes < Coverage.ENOUGH_CHANGES
+        ? Stream.of(
+            entry(
+                Importance.HIGH,
+                "many changes",
+                "the store acknowledged only " + changes,
+                "raise --time"))
+        : Stream.empty();
+  }
+
+  private Stream<NotTested> situations() {
+    if (!result.asked().isDense() || nodes < 3 || !result.servers().haveLeaders()) {
+      return Stream.empty();
+    }
+    boolean hasCallFaults =
+        result.asked().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
+    return Stream.of(Situation.values())
+        .filter(it -> !depth().situations().containsKey(it) && (hasCallFaults || !it.isAtCall()))
+        // Another entry says so if no node has received a snapshot.
+        .filter(it ->
+            it != Situation.LED_AFTER_SNAPSHOT
+                || depth().count(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
+        .map(it ->
+            new NotTested(
+                Kind.FAULTS,
+                Importance.HIGH,
+                it.description(),
+                "not reached",
+                "raise --time, or run more seeds"));
   }
 
   private Stream<NotTested> ballast() {

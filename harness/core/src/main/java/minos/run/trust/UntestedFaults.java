@@ -93,7 +93,18 @@ record UntestedFaults(
             && support.canHit(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM
                 || counted.stream().noneMatch(fault -> fault.family() == family));
-    return isDescribed || topic.equals(BugClass.PARTITIONS.topic()) ? entry.required() : entry;
+    boolean isExpected = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
+    return isExpected && !isTestedByOthers(topic) ? entry.required() : entry;
+  }
+
+  /** The runs of a suite share the duty to test each family, and each fault of the description. */
+  private boolean isTestedByOthers(FaultTopic topic) {
+    return isSelected(topic)
+        && asked.testedByOthers().stream()
+            .anyMatch(type ->
+                topic.family() == Fault.Family.CUSTOM
+                    ? topic.types().contains(type)
+                    : type.family() == topic.family());
   }
 
   private NotTested whyNotSelected(FaultTopic topic) {
@@ -135,7 +146,7 @@ record UntestedFaults(
             .filter(fault -> topic.has(fault.fault()))
             .findFirst()
             .map(UntestedFaults::flaw)
-            .orElse("no turn in this run");
+            .orElse("not scheduled in this run");
     return entry(
         topic,
         reason,

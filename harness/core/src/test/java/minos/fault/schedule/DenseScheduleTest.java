@@ -56,7 +56,7 @@ class DenseScheduleTest {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
-        DenseSchedule.of(
+        DenseRounds.schedule(
             kinds, Roles.alike(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
     Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
     events.putAll(earlier);

@@ -41,8 +41,9 @@ final class MaintenanceWatch implements AutoCloseable {
           Map.entry(
               Kind.SNAPSHOT_INSTALL,
               pattern(
-                  "\\b(install|receiv|appl)(s|ed|ing|ying|ied)? (\\S+ ){0,3}snapshot|snapshot (\\S+"
-                      + " ){0,2}(installed|received)|full resync from")),
+                  "\\b(install|receiv|appl|gett|download)(s|ed|ing|ying|ied)? (\\S+"
+                      + " ){0,3}snapshot|snapshot (\\S+ ){0,2}(installed|received)|full resync"
+                      + " from")),
           Map.entry(
               Kind.SNAPSHOT,
               pattern(

@@ -20,15 +20,21 @@ import minos.yaml.YamlFields;
  * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
  * @param staleReads {@code stale} or {@code sequential}; empty if reads are linearizable
  * @param faults the families of faults under which this holds
+ * @param survivesEmptyDisk whether a node may return under its old name without any of its files
  */
 public record Promises(
-    Isolation isolation, Optional<String> queue, Optional<String> staleReads, List<String> faults) {
+    Isolation isolation,
+    Optional<String> queue,
+    Optional<String> staleReads,
+    List<String> faults,
+    boolean survivesEmptyDisk) {
   public static final String KEY = "promises";
 
   private static final String TXN = "txn";
   private static final String QUEUE = "queue";
   private static final String FIFO = "fifo";
   private static final String FAULTS = "faults";
+  private static final String EMPTY_DISK = "empty-disk";
   private static final List<String> FAMILIES =
       Stream.of(Fault.Family.values()).map(Fault.Family::label).toList();
 
@@ -49,11 +55,13 @@ public record Promises(
   public static Promises parse(YamlFields root, boolean isAttached) {
     List<String> usual = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
     if (!root.has(KEY)) {
-      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), Optional.empty(), usual);
+      return new Promises(
+          Isolation.STRICT_SERIALIZABLE, Optional.empty(), Optional.empty(), usual, false);
     }
     YamlFields part = root.firstPart(KEY);
-    part.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS);
-    return new Promises(isolation(part), queue(part), staleReads(part), faults(part, usual));
+    part.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS, EMPTY_DISK);
+    return new Promises(
+        isolation(part), queue(part), staleReads(part), faults(part, usual), part.flag(EMPTY_DISK));
   }
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */

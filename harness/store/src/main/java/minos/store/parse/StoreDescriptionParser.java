@@ -146,7 +146,8 @@ public final class StoreDescriptionParser {
                 ServerLogFormatParser.lines(root),
                 clients.connection().timeout(),
                 clients.stateRequest(),
-                promises.staleReads()),
+                promises.staleReads(),
+                promises.survivesEmptyDisk()),
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.leftOut(services),
             new StoreDescription.ForSuites(

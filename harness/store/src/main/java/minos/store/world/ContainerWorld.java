@@ -37,10 +37,7 @@ public final class ContainerWorld implements StoreWorld {
   /** Faults that only the reference store supports, since they need its help. */
   private static final Map<Capability, String> ALWAYS =
       Map.of(
-          Capability.WIPE_RESTART,
-          "only the reference store notices that a restarted member has lost its disk",
-          Capability.CRASH_POINT,
-          "only the reference store can crash at points of its protocol");
+          Capability.CRASH_POINT, "only the reference store can crash at points of its protocol");
 
   @Override
   public World world() {

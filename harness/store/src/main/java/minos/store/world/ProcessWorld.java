@@ -67,6 +67,7 @@ public final class ProcessWorld implements StoreWorld {
     Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
     lacks.remove(Capability.KILL_FOR_GOOD);
     lacks.remove(Capability.DISK_ROT);
+    lacks.remove(Capability.WIPE_RESTART);
     lacks.remove(Capability.HELD_DATA);
     lacks.remove(Capability.CLOCK_WALL);
     VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));

@@ -53,6 +53,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
           Capability.KILL_FOR_GOOD,
           Capability.STOP,
           Capability.WIPE,
+          Capability.WIPE_RESTART,
           Capability.DISK_ROT,
           Capability.LOG_FILES,
           Capability.SNAPSHOT_FILES);

@@ -27,9 +27,25 @@ public final class CallKinds {
   /** How many calls are chosen in a second, if all kinds keep coming. */
   private static final double CHOICES_PER_SECOND = 4;
 
+  /**
+   * How likely an armed fault takes a call that is no routine; an election or a catch-up has about
+   * ten.
+   */
+  private static final double ARMED_CHANCE = 0.25;
+
+  /** Routine calls are part of a catch-up, too, but other faults also reach them. */
+  private static final double ARMED_ROUTINE_CHANCE = 0.06;
+
+  /**
+   * A kind is routine if a steady leader has made more than one in this many of its calls. A few
+   * are due to elections that Minos noticed late.
+   */
+  private static final int ROUTINE_ONE_IN = 25;
+
   private final RealTime clock = new RealTime();
   private Map<String, Integer> earlierHits = new HashMap<>();
   private final Map<String, Long> counts = new HashMap<>();
+  private final Map<String, Long> steadyCounts = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<SystemCalls.Spared> spared = new HashSet<>();
@@ -44,8 +60,9 @@ public final class CallKinds {
    *
    * @param file within the data folder
    * @param latest the server's latest call by pattern; is updated
+   * @param isSteady see {@link SystemCalls#setSteady}
    */
-  synchronized String count(String call, Path file, Map<String, String> latest) {
+  synchronized String count(String call, Path file, Map<String, String> latest, boolean isSteady) {
     String pattern = pattern(file);
     String before = latest.put(pattern, call);
     if (call.equals("create") || call.equals("rename") || call.equals("unlink")) {
@@ -53,6 +70,9 @@ public final class CallKinds {
     }
     String kind = call + " " + pattern + (before == null ? "" : " after " + before);
     counts.merge(kind, 1L, Long::sum);
+    if (isSteady) {
+      steadyCounts.merge(kind, 1L, Long::sum);
+    }
     return kind;
   }
 
@@ -86,8 +106,27 @@ public final class CallKinds {
         0.5, CHOICES_PER_SECOND * secondsPerCall * weight(kind, fault) / weights * impatience);
   }
 
+  /**
+   * How likely an armed fault takes a call. It prefers the kinds that occur only in elections,
+   * catch-ups and recovery, and among them those with few hits.
+   *
+   * @param occurrence 1 for the first call of this kind since the fault was armed
+   */
+  synchronized double armedChance(String kind, CallPoint fault, int occurrence) {
+    boolean isRoutine =
+        steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
+    double meanHits =
+        counts.keySet().stream().mapToInt(each -> hits(each, fault)).average().orElse(0);
+    double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));
+    return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
+  }
+
+  private int hits(String kind, CallPoint fault) {
+    return earlierHits.getOrDefault(variant(kind, fault), 0);
+  }
+
   private double weight(String kind, CallPoint fault) {
-    return Math.pow(1 + earlierHits.getOrDefault(variant(kind, fault), 0), -2);
+    return Math.pow(1 + hits(kind, fault), -2);
   }
 
   private static String variant(String kind, CallPoint fault) {

@@ -6,15 +6,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import minos.cluster.CallPoint;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemCalls;
 import minos.time.Polling;
+import minos.time.RealTime;
 
 /** Kills or holds a server at the calls that its {@link Supervisor} sees. */
 public final class CallStriker implements SystemCalls {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+
+  /** Shorter than the time in which the injection of a fault has to complete. */
+  private static final Duration ARMED_LIMIT = Duration.ofSeconds(40);
+
+  private static final Duration DISARM_POLL = Duration.ofMillis(10);
 
   /** A thread that makes no further call is killed after this time. */
   private static final Duration NEXT_CALL_LIMIT = Duration.ofMillis(20);
@@ -24,6 +31,7 @@ public final class CallStriker implements SystemCalls {
   private final PowerLoss powerLoss;
   private volatile Optional<CallTrap> holding = Optional.empty();
   private volatile List<String> seenKinds = List.of();
+  private volatile CompletableFuture<?> start = CompletableFuture.completedFuture(true);
 
   /** Kills the server and takes away what it has not synced, without waiting for its threads. */
   public interface PowerLoss {
@@ -37,36 +45,61 @@ public final class CallStriker implements SystemCalls {
   }
 
   @Override
-  public Optional<Hit> strike(CallPoint wanted) throws FaultNotInjected {
-    if (wanted.atStart()) {
+  public Optional<Hit> await(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected {
+    boolean restarts = wanted.when() == CallPoint.When.AFTER_RESTART;
+    if (restarts) {
       end(wanted);
     }
     CallTrap trap = supervisor.set(wanted);
     // A start does not return while its thread is held.
-    CompletableFuture<?> start =
-        CompletableFuture.runAsync(() -> startIf(wanted.atStart()), Thread::startVirtualThread);
+    start = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
     Object unused = CompletableFuture.anyOf(start, trap.sprung).join();
-    await(trap.sprung, CALL_LIMIT);
+    long deadline =
+        RealTime.systemNanos()
+            + (wanted.when() == CallPoint.When.ARMED ? ARMED_LIMIT : CALL_LIMIT).toNanos();
+    while (!trap.sprung.isDone()
+        && !isDisarmed.getAsBoolean()
+        && RealTime.systemNanos() < deadline) {
+      waitFor(trap.sprung, DISARM_POLL);
+    }
     supervisor.removeUnlessSprung(trap);
     seenKinds = List.copyOf(trap.seenKinds);
-    if (!trap.sprung.isDone()) {
-      return Optional.empty();
+    holding = trap.sprung.isDone() ? Optional.of(trap) : Optional.empty();
+    return holding.map(it -> it.sprung.join());
+  }
+
+  @Override
+  public void strike() throws FaultNotInjected {
+    CallTrap trap = holding.orElseThrow();
+    CallPoint point = trap.sprung.join().point();
+    switch (point.then()) {
+      case GO_ON ->
+          CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
+              .execute(() -> supervisor.remove(trap, CallTrap::release));
+      case FAIL -> {
+        hold(trap, point);
+        supervisor.remove(trap, CallTrap::fail);
+      }
+      case KILL, POWER_LOSS -> {
+        try {
+          hold(trap, point);
+          end(point);
+        } finally {
+          supervisor.remove(trap, any -> {});
+        }
+        waitFor(start, CALL_LIMIT);
+      }
     }
-    if (wanted.then() == CallPoint.Then.GO_ON) {
-      holding = Optional.of(trap);
-      CompletableFuture.delayedExecutor(wanted.holdMillis(), TimeUnit.MILLISECONDS)
-          .execute(() -> supervisor.remove(trap, true));
-      return Optional.of(trap.sprung.join());
-    }
-    try {
-      await(trap.held, NEXT_CALL_LIMIT);
-      Polling.pause(Duration.ofMillis(wanted.holdMillis()));
-      end(wanted);
-    } finally {
-      supervisor.remove(trap, false);
-    }
-    await(start, CALL_LIMIT);
-    return Optional.of(trap.sprung.join());
+  }
+
+  private static void hold(CallTrap trap, CallPoint point) {
+    waitFor(trap.held, NEXT_CALL_LIMIT);
+    Polling.pause(Duration.ofMillis(point.holdMillis()));
+  }
+
+  @Override
+  public void setSteady(boolean isSteady) {
+    supervisor.setSteady(isSteady);
   }
 
   private void startIf(boolean wanted) {
@@ -87,7 +120,7 @@ public final class CallStriker implements SystemCalls {
     }
   }
 
-  private static void await(CompletableFuture<?> event, Duration limit) {
+  private static void waitFor(CompletableFuture<?> event, Duration limit) {
     boolean unused =
         event
             .thenApply(any -> true)
@@ -102,7 +135,7 @@ public final class CallStriker implements SystemCalls {
 
   @Override
   public void release() {
-    holding.ifPresent(trap -> supervisor.remove(trap, true));
+    holding.ifPresent(trap -> supervisor.remove(trap, CallTrap::release));
   }
 
   @Override

@@ -1,16 +1,26 @@
 package minos.host.syscall;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
 import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /** A fault that waits for its system call. Used under the lock of its supervisor. */
 final class CallTrap {
+  /**
+   * The calls that can fail for lack of space. A failed sync may also lose data, which {@code
+   * disk-fail} tests.
+   */
+  private static final Pattern NEEDS_SPACE =
+      Pattern.compile("(write|allocate|create|rename|link) ");
+
   /** Completes when a thread has arrived at the call. */
   final CompletableFuture<SystemCalls.Hit> sprung = new CompletableFuture<>();
 
@@ -24,8 +34,10 @@ final class CallTrap {
   private final CallKinds kinds;
   private final RealTime clock = new RealTime();
   private final SplittableRandom chance;
+  private final Map<String, Integer> passedCalls = new HashMap<>();
   private int thread;
   private Runnable letGo = () -> {};
+  private Runnable failCall = () -> {};
 
   CallTrap(CallPoint wanted, CallKinds kinds) {
     this.wanted = wanted;
@@ -38,8 +50,9 @@ final class CallTrap {
    *
    * @param kind empty if the call is on no file of the data folder, such as a reply to a client
    * @param proceed lets the call take place
+   * @param fail ends the call with an error instead
    */
-  boolean holds(int caller, Optional<String> kind, String file, Runnable proceed) {
+  boolean holds(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
     kind.ifPresent(seenKinds::add);
     if (!sprung.isDone() && kind.filter(this::takes).isPresent()) {
       thread = caller;
@@ -54,17 +67,30 @@ final class CallTrap {
       return false;
     }
     letGo = proceed;
+    failCall = fail;
     held.complete(true);
     return true;
   }
 
   private boolean takes(String kind) {
-    return wanted.kind().startsWith(CallPoint.ANY)
-        ? chance.nextDouble() < kinds.chance(kind, wanted, clock.nanos() / 1e9)
-        : wanted.kind().equals(kind);
+    if (!wanted.kind().startsWith(CallPoint.ANY)) {
+      return wanted.kind().equals(kind);
+    }
+    if (wanted.then() == CallPoint.Then.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
+      return false;
+    }
+    double probability =
+        wanted.when() == CallPoint.When.ARMED
+            ? kinds.armedChance(kind, wanted, passedCalls.merge(kind, 1, Integer::sum))
+            : kinds.chance(kind, wanted, clock.nanos() / 1e9);
+    return chance.nextDouble() < probability;
   }
 
   void release() {
     letGo.run();
+  }
+
+  void fail() {
+    failCall.run();
   }
 }

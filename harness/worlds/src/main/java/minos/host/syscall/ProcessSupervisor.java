@@ -26,7 +26,7 @@ import minos.local.LocalProgram;
  */
 public final class ProcessSupervisor extends Supervisor {
   private static final int EIO = 5;
-  private static final int ENOSPC = 28;
+
   private static final int ENOSYS = 38;
   private static final int STANDARD_ERROR = 2;
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
@@ -18,6 +19,8 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** With 0 in this variable, Perl does not complain of a locale that it lacks. */
   public static final String QUIET_PERL = "PERL_BADLANG";
 
+  static final int ENOSPC = 28;
+
   final Path data;
   final CallKinds kinds;
 
@@ -27,6 +30,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
+  private volatile boolean isSteady;
 
   Supervisor(Path data, Predicate<Path> isLog, CallKinds kinds) {
     this.data = data;
@@ -94,7 +98,8 @@ public abstract sealed class Supervisor implements AutoCloseable
                 call.thread,
                 kind,
                 kind.isEmpty() ? "" : within(onFile.orElseThrow()).toString(),
-                answer)) {
+                answer,
+                () -> call.endWith(ENOSPC))) {
       answer.run();
     }
   }
@@ -113,10 +118,10 @@ public abstract sealed class Supervisor implements AutoCloseable
           onFile,
           bytes -> {
             writtenBytes += bytes;
-            String unused = kinds.count(name, file, latestCalls);
+            String unused = kinds.count(name, file, latestCalls, isSteady);
           });
     }
-    return Optional.of(kinds.count(name, file, latestCalls));
+    return Optional.of(kinds.count(name, file, latestCalls, isSteady));
   }
 
   private Path within(FileCall call) {
@@ -134,20 +139,22 @@ public abstract sealed class Supervisor implements AutoCloseable
     return trap.get();
   }
 
-  /** Removes a trap if it is still set, and lets its thread go on if that still lives. */
-  synchronized void remove(CallTrap set, boolean letsGo) {
+  /** Removes a trap if it is still set, and then answers the call that it holds. */
+  synchronized void remove(CallTrap set, Consumer<CallTrap> answer) {
     if (trap.equals(Optional.of(set))) {
       trap = Optional.empty();
-      if (letsGo) {
-        set.release();
-      }
+      answer.accept(set);
     }
   }
 
   synchronized void removeUnlessSprung(CallTrap set) {
     if (!set.sprung.isDone()) {
-      remove(set, false);
+      remove(set, any -> {});
     }
+  }
+
+  void setSteady(boolean steady) {
+    isSteady = steady;
   }
 
   SystemCalls.Kinds kinds() {

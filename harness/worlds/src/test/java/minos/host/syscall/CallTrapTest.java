@@ -18,7 +18,7 @@ class CallTrapTest {
   void remembers_the_other_calls_so_that_a_wrong_pattern_can_be_corrected() {
     CallTrap trap =
         new CallTrap(
-            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, false), new CallKinds());
+            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW), new CallKinds());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
       assertFalse(trap.holds(1, Optional.of(kind), "wal", () -> {}));

@@ -191,7 +191,7 @@ class SupervisorTest {
     try (ProcessSupervisor supervisor = supervisor()) {
       CallTrap trap =
           supervisor.set(
-              new CallPoint("rename new after write", isAfter, 0, CallPoint.Then.KILL, false));
+              new CallPoint("rename new after write", isAfter, 0, CallPoint.Then.KILL, CallPoint.When.NOW));
       Process process =
           supervisor
               .around(
@@ -236,7 +236,7 @@ class SupervisorTest {
   void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
     CallKinds kinds = new CallKinds();
     Map<String, String> latest = new HashMap<>();
-    CallPoint fault = new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, false);
+    CallPoint fault = new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
     String frequent = "";
     for (int write = 0; write < 10_000; write++) {
       frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest);
@@ -256,7 +256,7 @@ class SupervisorTest {
 
   @Test
   void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
-    CallPoint fault = new CallPoint("write wal", false, 0, CallPoint.Then.KILL, false);
+    CallPoint fault = new CallPoint("write wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
     CallKinds earlier = new CallKinds();
     CallKinds later = new CallKinds();
     Map<String, Integer> shared = new HashMap<>();

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
-import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A schedule of faults")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class SequentialScheduleTest {
+class TurnRoundsTest {
   private static final List<NamedFaults> DEFAULTS =
       NamedFaults.parse("partition,kill,pause", new FaultSupport(5, Map.of()));
 
@@ -93,7 +92,7 @@ class SequentialScheduleTest {
 
   @Test
   void is_pure() {
-    FaultSchedule schedule = SequentialSchedule.of(DEFAULTS, Pace.DEFAULT, new Seed(3));
+    FaultSchedule schedule = TurnRounds.schedule(DEFAULTS, Pace.DEFAULT, new Seed(3));
 
     Next first = schedule.next(2_000_000_000L);
     schedule.next(50_000_000_000L);
@@ -103,7 +102,7 @@ class SequentialScheduleTest {
 
   @Test
   void is_empty_where_no_kind_is_asked_for() {
-    Next next = SequentialSchedule.of(List.of(), Pace.DEFAULT, new Seed(1)).next(0);
+    Next next = TurnRounds.schedule(List.of(), Pace.DEFAULT, new Seed(1)).next(0);
 
     assertEquals(new Next.Done(), next);
   }
@@ -114,7 +113,7 @@ class SequentialScheduleTest {
 
   private static List<ScheduledAction> steps(Pace pace, Seed seed, int seconds, long takes) {
     return ScheduledAction.of(
-        SequentialSchedule.of(DEFAULTS, pace, seed), seconds * 1_000_000_000L, takes);
+        TurnRounds.schedule(DEFAULTS, pace, seed), seconds * 1_000_000_000L, takes);
   }
 
   private static Map<String, Integer> counts(List<ScheduledAction> steps) {

@@ -1,0 +1,36 @@
+package minos.fault;
+
+import java.util.Locale;
+
+/**
+ * A state of a cluster that only several faults in the right order lead to. Runs count them, and
+ * aim at the rarest.
+ */
+public enum Situation {
+  LED_AFTER_DIFF("a leader that had caught up from the log"),
+  LED_AFTER_SNAPSHOT("a leader that had caught up by a snapshot"),
+  SERVED_LAGGING_NODE("a catch-up from a leader that had lagged itself"),
+  STRUCK_IN_CATCH_UP("a crash in a catch-up"),
+  STRUCK_IN_ELECTION("a crash in an election"),
+  STRUCK_IN_RECOVERY("a crash in a recovery");
+
+  private final String description;
+
+  Situation(String description) {
+    this.description = description;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  /** The name in stored files: {@code led-after-diff}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Whether it needs a fault at a system call. */
+  public boolean isAtCall() {
+    return this == STRUCK_IN_CATCH_UP || this == STRUCK_IN_ELECTION || this == STRUCK_IN_RECOVERY;
+  }
+}

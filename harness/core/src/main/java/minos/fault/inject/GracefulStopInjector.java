@@ -1,0 +1,39 @@
+package minos.fault.inject;
+
+import java.util.List;
+import java.util.Optional;
+import minos.fault.BuiltInFaultType;
+import minos.fault.FaultExposure;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+
+/**
+ * Stops nodes with SIGTERM. Like a service manager, it kills those that do not exit; the fault is
+ * then not effective.
+ */
+final class GracefulStopInjector implements TargetedFaultInjector {
+  private final ProcessFaultInjector processes;
+
+  /** Once a stop has failed, the run does not wait for another. */
+  private Optional<String> failure = Optional.empty();
+
+  GracefulStopInjector(ProcessFaultInjector processes) {
+    this.processes = processes;
+  }
+
+  @Override
+  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    if (failure.isEmpty()) {
+      FaultOutcome stopped = processes.repeat(type, value, active);
+      if (stopped.isWhole()) {
+        return stopped;
+      }
+      failure = Optional.of(stopped.errors().getFirst());
+    }
+    String why = "Minos sent SIGKILL, since a stop has failed: " + failure.orElseThrow();
+    return processes
+        .repeat(BuiltInFaultType.KILL, value, active)
+        .withNotes(List.of(why))
+        .with(FaultExposure.harmless(why));
+  }
+}

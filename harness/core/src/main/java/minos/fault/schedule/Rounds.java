@@ -1,0 +1,29 @@
+package minos.fault.schedule;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Draws the rounds of a {@link RoundSchedule}. Each {@link SchedulePattern} is a preset of it.
+ * Immutable.
+ */
+interface Rounds {
+  /** The steps of one round, and the source of the later rounds. */
+  record Drawn(List<RoundStep> steps, Rounds rest) {}
+
+  /**
+   * Draws the next round; empty if the schedule has ended.
+   *
+   * @param position the end of the previous round
+   * @param nanos the time since the run began
+   */
+  Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos);
+
+  /** See {@link FaultSchedule#hasFaultsToCome}. */
+  boolean hasFaultsToCome(StoreView view, RoundPosition position);
+
+  /** See {@link FaultSchedule#isReactive}. */
+  default boolean isReactive() {
+    return false;
+  }
+}

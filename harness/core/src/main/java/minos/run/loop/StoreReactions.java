@@ -1,0 +1,80 @@
+package minos.run.loop;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.cluster.Cluster;
+import minos.cluster.StoreEvent;
+import minos.fault.FaultRecord;
+import minos.fault.Situation;
+import minos.fault.schedule.StoreView;
+import minos.run.FaultPlan;
+
+/**
+ * Passes faults and the events of the store on to the parts of a run that follow them. Used on the
+ * run's event loop.
+ */
+final class StoreReactions {
+  private final HistoryRecorder recorder;
+  private final LeaderRecorder leaders;
+  private final Optional<ClientRouter> router;
+  private final Optional<Rereads> rereads;
+  private final SituationCounter situations;
+  private final SteadyLeader steadyLeader;
+  private final boolean isReactive;
+
+  StoreReactions(
+      FaultPlan plan,
+      Cluster cluster,
+      HistoryRecorder recorder,
+      LeaderRecorder leaders,
+      Optional<ClientRouter> router,
+      Optional<Rereads> rereads) {
+    this.recorder = recorder;
+    this.leaders = leaders;
+    this.router = router;
+    this.rereads = rereads;
+    this.situations = new SituationCounter(cluster.roles().main().nodes(), plan.memory());
+    this.steadyLeader = new SteadyLeader(cluster);
+    this.isReactive = plan.schedule().isReactive();
+  }
+
+  /** Begins to watch the store, if the schedule or the ballast needs its events. */
+  void watch(ClientReserve reserve, boolean hasBallast) {
+    if (isReactive) {
+      leaders.watchStore(() -> onElection(reserve));
+      recorder.observer().events().listen(this::onEvent);
+    } else if (hasBallast) {
+      leaders.watchStore(() -> {});
+    }
+  }
+
+  /** Gets all faults of the run whenever one has begun or ended. */
+  void onFaults(List<FaultRecord> faults) {
+    router.ifPresent(ClientRouter::visitAll);
+    rereads.ifPresent(Rereads::afterFault);
+    if (isReactive) {
+      situations.onFaults(faults, recorder.nanos());
+      steadyLeader.onFault(recorder.nanos());
+    }
+  }
+
+  private void onElection(ClientReserve reserve) {
+    router.ifPresent(it -> leaders.last().ifPresent(it::elected));
+    reserve.release();
+    router.ifPresent(ClientRouter::visitAll);
+    rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
+  }
+
+  private void onEvent(StoreEvent.Kind kind) {
+    StoreView.Seen event = recorder.observer().events().latestOf(kind);
+    situations.onEvent(kind, event);
+    if (kind == StoreEvent.Kind.WRITE) {
+      steadyLeader.onChange(event, leaders.last());
+    }
+  }
+
+  Map<Situation, Integer> situations() {
+    return situations.counts();
+  }
+}
