@@ -1,11 +1,11 @@
 import java.io.ByteArrayInputStream;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.RAFT;
-import org.jgroups.raft.blocks.ReplicatedStateMachine;
 
 /**
- * JgroupsServer ID ADDRESS HTTP-PORT PORT LINK-PORT FOLDER ID=HOST:PORT,...: performs /read/KEY and
- * /write/KEY/VALUE on a replicated map, and /snapshot, /add/ID, /remove/ID and /members.
+ * JgroupsServer ID ADDRESS HTTP-PORT PORT LINK-PORT FOLDER ID=HOST:PORT,...: performs /read/KEY,
+ * /log-read/KEY and /write/KEY/VALUE on a replicated map, and /state, /snapshot, /add/ID,
+ * /remove/ID and /members.
  */
 public final class JgroupsServer {
   private static final String STACK =
@@ -30,14 +30,23 @@ public final class JgroupsServer {
       </config>
       """;
 
-  public static void main(String[] args) throws Exception {
+  public static void main(String[] args) {
+    try {
+      start(args);
+    } catch (Throwable e) {
+      e.printStackTrace();
+      Runtime.getRuntime().halt(1); // its threads would keep the process alive
+    }
+  }
+
+  private static void start(String[] args) throws Exception {
     String hosts = args[6].replaceAll("[^,=]+=([^,:]+):(\\d+)", "$1[$2]");
     String ids = args[6].replaceAll("=[^,]+", "");
     String stack =
         STACK.formatted(args[1], args[3], args[1], args[4], hosts, ids, args[0], args[5]);
     JChannel channel = new JChannel(new ByteArrayInputStream(stack.getBytes())).name(args[0]);
-    ReplicatedStateMachine<String, String> map =
-        new ReplicatedStateMachine<String, String>(channel).raftId(args[0]).timeout(2000);
+    JgroupsMap map = new JgroupsMap(channel);
+    map.raftId(args[0]).timeout(2000);
     channel.connect("minos");
     RAFT raft = channel.getProtocolStack().findProtocol(RAFT.class);
     StoreHttpServer.start(
@@ -46,6 +55,8 @@ public final class JgroupsServer {
         request ->
             switch (request[0]) {
               case "read" -> map.get(request[1]);
+              case "log-read" -> map.getThroughLog(request[1]);
+              case "state" -> map.digest();
               case "write" -> map.put(request[1], request[2]);
               case "snapshot" -> {
                 raft.snapshot();

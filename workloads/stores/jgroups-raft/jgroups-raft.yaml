@@ -1,6 +1,8 @@
 # jgroups-raft: a ReplicatedStateMachine, which is a map.
 name: jgroups-raft
 build: .
+# log-read goes through the log, and needs 1.0.11 or later; read is the map's own get.
+variables: {read: [log-read, read]}
 command: >-
   java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp lib:lib/* JgroupsServer
   {id} {address} {client} {peer} {peer.link} {data} {members}
@@ -13,7 +15,8 @@ takeover: 20s
 # https://github.com/jgroups-extras/jgroups-raft/issues/253
 ready: {http: "PUT http://{address}:{client}/write/ready/1"}
 leads: {http: "GET http://{address}:{client}/leader", ok: {status: 200, has: "is this server"}}
-read: {http: "GET http://{address}:{client}/read/{key}"}
+state: {http: "GET http://{address}:{client}/state"}
+read: {http: "GET http://{address}:{client}/{var.read}/{key}"}
 write: {http: "PUT http://{address}:{client}/write/{key}/{value}"}
 members:
   add: {http: "PUT http://{address}:{client}/add/{member-id}"}

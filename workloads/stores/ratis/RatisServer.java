@@ -21,12 +21,21 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * RatisServer ID ADDRESS HTTP-PORT PORT FOLDER ID=ADDRESS:PORT,...: a server that performs
- * /read/KEY, /write/KEY/VALUE, /cas/KEY/OLD/NEW and /leads, without retries.
+ * /read/KEY, /log-read/KEY, /write/KEY/VALUE, /cas/KEY/OLD/NEW, /leads and /state, without retries.
  */
 public final class RatisServer {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
 
-  public static void main(String[] args) throws Exception {
+  public static void main(String[] args) {
+    try {
+      start(args);
+    } catch (Throwable e) {
+      e.printStackTrace();
+      Runtime.getRuntime().halt(1); // its threads would keep the process alive
+    }
+  }
+
+  private static void start(String[] args) throws Exception {
     RaftProperties settings = settings();
     GrpcConfigKeys.Server.setHost(settings, args[1]);
     GrpcConfigKeys.Server.setPort(settings, Integer.parseInt(args[3]));
@@ -36,21 +45,30 @@ public final class RatisServer {
             .map(member -> member.split("="))
             .map(parts -> RaftPeer.newBuilder().setId(parts[0]).setAddress(parts[1]).build())
             .toList();
-    RaftServer server =
+    RatisStateMachine map = new RatisStateMachine();
+    RaftServer.Builder builder =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(args[0]))
             .setGroup(RaftGroup.valueOf(GROUP, peers))
             .setProperties(settings)
-            .setStateMachine(new RatisStateMachine())
-            .setOption(RaftStorage.StartupOption.RECOVER)
-            .build();
+            .setStateMachine(map);
+    RaftServer server = recovering(builder).build();
+    server.start();
+    StoreHttpServer.start(
+        args[1],
+        args[2],
+        request -> request[0].equals("state") ? map.digest() : perform(server, request));
+  }
+
+  private static RaftServer.Builder recovering(RaftServer.Builder builder) throws Exception {
     try {
-      server.start();
-    } catch (Exception e) {
-      e.printStackTrace();
-      Runtime.getRuntime().halt(1); // its threads would keep the process alive
+      RaftServer.Builder.class
+          .getMethod("setOption", RaftStorage.StartupOption.class)
+          .invoke(builder, RaftStorage.StartupOption.RECOVER);
+    } catch (NoSuchMethodException e) {
+      // Ratis 2 has no such option, and always recovers.
     }
-    StoreHttpServer.start(args[1], args[2], request -> perform(server, request));
+    return builder;
   }
 
   private static RaftProperties settings() {

@@ -27,11 +27,13 @@ import org.apache.ratis.util.MD5FileUtil;
 final class RatisStateMachine extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final Properties values = new Properties();
+  private RaftStorage files;
 
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage files)
       throws IOException {
     super.initialize(server, group, files);
+    this.files = files;
     storage.init(files);
     reinitialize();
   }
@@ -42,10 +44,14 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void loadSnapshot() throws IOException {
-    SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
+    // A storage caches its latest snapshot. In old versions, only a new one sees an installed one.
+    SimpleStateMachineStorage onDisk = new SimpleStateMachineStorage();
+    onDisk.init(files);
+    SingleFileSnapshotInfo snapshot = onDisk.getLatestSnapshot();
     if (snapshot == null) {
       return;
     }
+    snapshot = storage.updateLatestSnapshot(snapshot);
     File file = snapshot.getFile().getPath().toFile();
     if (snapshot.getFile().getFileDigest() != null) {
       MD5FileUtil.verifySavedMD5(file, MD5FileUtil.computeMd5ForFile(file));
@@ -99,12 +105,21 @@ final class RatisStateMachine extends BaseStateMachine {
   public synchronized CompletableFuture<Message> applyTransaction(TransactionContext context) {
     LogEntryProto entry = context.getLogEntry();
     String[] request = entry.getStateMachineLogEntry().getLogData().toStringUtf8().split("/");
+    Object result = request[0].equals("log-read") ? values.get(request[1]) : change(request);
+    updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+    return reply(result);
+  }
+
+  private boolean change(String[] request) {
     boolean applies = request[0].equals("write") || request[2].equals(values.get(request[1]));
     if (applies) {
       values.put(request[1], request[request.length - 1]);
     }
-    updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    return reply(applies);
+    return applies;
+  }
+
+  synchronized String digest() {
+    return MapDigest.of(values);
   }
 
   private static CompletableFuture<Message> reply(Object result) {

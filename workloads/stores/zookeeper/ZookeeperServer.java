@@ -1,11 +1,14 @@
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
@@ -13,8 +16,8 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /**
  * ZookeeperServer ADDRESS HTTP-PORT PORT FOLDER: a server with the settings in FOLDER/zoo.cfg, and
- * clients of it that perform /read/KEY, /sync-read/KEY, /write/KEY/VALUE, /cas/KEY/OLD/NEW,
- * /add/MEMBER and /remove/ID. The key "config" has the members.
+ * clients of it that perform /read/KEY, /sync-read/KEY, /log-read/KEY, /write/KEY/VALUE,
+ * /cas/KEY/OLD/NEW, /state, /add/MEMBER and /remove/ID. The key "config" has the members.
  */
 public final class ZookeeperServer {
   private static final int ANY_VERSION = -1;
@@ -22,11 +25,20 @@ public final class ZookeeperServer {
   /** One for each kind of request, since reads wait for earlier writes of the same session. */
   private static final Map<String, ZooKeeperAdmin> SESSIONS = new ConcurrentHashMap<>();
 
-  public static void main(String[] args) throws Exception {
-    new Thread(() -> QuorumPeerMain.main(new String[] {args[3] + "/zoo.cfg"})).start();
+  public static void main(String[] args) {
+    try {
+      start(args);
+    } catch (Throwable e) {
+      e.printStackTrace();
+      Runtime.getRuntime().halt(1); // its threads would keep the process alive
+    }
+  }
+
+  private static void start(String[] args) throws Exception {
     String server = args[0] + ":" + args[2];
     StoreHttpServer.start(
         args[0], args[1], request -> perform(session(request[0], server), request));
+    QuorumPeerMain.main(new String[] {args[3] + "/zoo.cfg"});
   }
 
   /** A session that expired, as after a pause of the server, never works again. */
@@ -43,8 +55,22 @@ public final class ZookeeperServer {
         });
   }
 
+  /** Without a sync, a server answers from its own data. */
+  private static String digest(ZooKeeperAdmin zookeeper) throws Exception {
+    Map<String, String> values = new HashMap<>();
+    for (String key : zookeeper.getChildren("/", false)) {
+      if (!key.equals("zookeeper")) {
+        values.put(key, new String(zookeeper.getData("/" + key, false, null)));
+      }
+    }
+    return MapDigest.of(values);
+  }
+
   /** A register is a node. */
   private static Object perform(ZooKeeperAdmin zookeeper, String[] request) throws Exception {
+    if (request[0].equals("state")) {
+      return digest(zookeeper);
+    }
     String node = request[1].equals("config") ? ZooDefs.CONFIG_NODE : "/" + request[1];
     try {
       switch (request[0]) {
@@ -54,6 +80,11 @@ public final class ZookeeperServer {
           if (synced.get(1500, TimeUnit.MILLISECONDS) != 0) {
             throw new IllegalStateException("sync failed");
           }
+          return new String(zookeeper.getData(node, false, null));
+        }
+        case "log-read" -> {
+          // It changes nothing, but a quorum has to commit it, and this server to apply it.
+          zookeeper.multi(List.of(Op.check("/", ANY_VERSION)));
           return new String(zookeeper.getData(node, false, null));
         }
         case "read" -> {

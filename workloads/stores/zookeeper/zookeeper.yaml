@@ -1,7 +1,8 @@
-# ZooKeeper: sync and getData, setData, and setData of a version.
+# ZooKeeper: getData, setData, and setData of a version.
 name: ZooKeeper
 build: .
-variables: {read: [sync-read, read]}
+# Before getData, log-read sends a check through the log, and sync-read calls sync, which asks no quorum.
+variables: {read: [log-read, sync-read, read]}
 command: java -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "lib:lib/*" ZookeeperServer {address} {http} {client} {data}
 templates:
   myid: "{number}"
@@ -29,6 +30,7 @@ read: {http: "GET http://{address}:{http}/{var.read}/{key}"}
 write: {http: "PUT http://{address}:{http}/write/{key}/{value}"}
 cas: {http: "PUT http://{address}:{http}/cas/{key}/{old}/{new}", fail: {status: 200, has: "false|null"}}
 leads: {command: "bash -c 'exec 3<>/dev/tcp/{address}/{client} && echo srvr >&3 && grep -m 1 Mode <&3'", ok: {has: "leader|standalone"}}
+state: {http: "GET http://{address}:{http}/state"}
 members:
   add: {http: "PUT http://{address}:{http}/add/{member}"}
   remove: {http: "PUT http://{address}:{http}/remove/{member-id}"}
