@@ -10,12 +10,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import minos.time.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code minos}, in a home of its own, before a JDK and a Maven that only say so. */
@@ -32,6 +34,7 @@ class LauncherTest {
   private static final String JAR = "workloads/target/minos.jar";
 
   @TempDir Path home;
+  private boolean isCi = true;
 
   @BeforeEach
   void makeHome() throws IOException {
@@ -160,7 +163,7 @@ class LauncherTest {
   void starts_with_the_loaded_classes_of_this_build_only() throws Exception {
     Path program = unpack();
     String minos = program.resolve("bin/minos").toString();
-    Path classes = program.resolve("minos-21.jsa");
+    Path classes = program.resolve("minos-21.0.1.jsa");
     Files.write(classes, new byte[] {(byte) 0xa8, (byte) 0xab, 0x0b, (byte) 0xf0});
 
     said(start("", minos));
@@ -178,7 +181,7 @@ class LauncherTest {
   void keeps_the_loaded_classes_with_the_tools_of_macOS_and_BusyBox() throws Exception {
     Path program = unpack();
     String minos = program.resolve("bin/minos").toString();
-    Path classes = Files.writeString(program.resolve("minos-21.jsa"), "classes");
+    Path classes = Files.writeString(program.resolve("minos-21.0.1.jsa"), "classes");
     script("bin/od", "echo '          f00baba8      '");
     script("bin/find", "exit 1");
 
@@ -193,19 +196,16 @@ class LauncherTest {
   }
 
   @Test
-  void makes_an_AOT_cache_once_from_JDK_25_on() throws Exception {
-    Path program = unpack().toRealPath();
+  void makes_an_AOT_cache_once_and_lets_no_command_wait_for_it() throws Exception {
+    Path program = unpackWithJdkThatMakes("AOTCacheOutput");
     String minos = program.resolve("bin/minos").toString();
-    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
-    script(
-        "jdk/bin/java",
-        "for word; do case $word in -XX:AOTCacheOutput=*)",
-        "printf '\\242\\253\\013\\360' > \"${word#*=}\"; echo \"$*\" >> built ;; esac; done",
-        "echo \"java $*\"");
     ProcessBuilder withOwnOption = command("", minos);
     withOwnOption.environment().put("JAVA_TOOL_OPTIONS", "-Xshare:off");
+    isCi = false;
 
-    said(start("", minos));
+    assertFalse(said(start("", minos)).contains("AOTCache"));
+    assertFalse(said(start("", minos)).contains("AOTCache"));
+    finishTraining(program.resolve("minos-25.0.1.aot"));
     String said = said(start("", minos));
 
     assertEquals(1, builds());
@@ -213,65 +213,64 @@ class LauncherTest {
     assertTrue(said.contains("-XX:AOTCache=" + program.resolve("minos-25.0.1.aot")), said);
     assertFalse(said.matches("(?s).*[Ss]hare.*"), said);
     assertFalse(said(withOwnOption.start()).contains("AOTCache"));
+    said(start("", minos, "check"));
+    finishTraining(program.resolve("minos-25.0.1-check.aot"));
     assertTrue(said(start("", minos, "check")).contains("minos-25.0.1-check.aot"));
-    assertTrue(Files.readString(home.resolve("built")).contains("StartupTraining check "));
     assertTrue(said(start("", minos, "check", "--json")).contains("minos-25.0.1.aot"));
   }
 
   @Test
   void takes_the_older_archive_if_the_JDK_makes_no_AOT_cache() throws Exception {
+    Path program = unpackWithJdkThatMakes("ArchiveClassesAtExit");
+    isCi = false;
+    said(start("", program.resolve("bin/minos").toString()));
+    finishTraining(program.resolve("minos-25.0.1.jsa"));
+
+    String said = said(start("", program.resolve("bin/minos").toString()));
+
+    assertTrue(said.contains("minos-25.0.1.jsa") && !said.contains("AOTCache"), said);
+  }
+
+  /** Its training lasts until {@link #finishTraining}. */
+  private Path unpackWithJdkThatMakes(String option) throws IOException {
     write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
-
-    String said = said(start("", unpack().resolve("bin/minos").toString()));
-
-    assertTrue(said.contains("minos-25.jsa") && !said.contains("AOTCache"), said);
+    script(
+        "jdk/bin/java",
+        "for word; do case $word in -XX:" + option + "=*)",
+        "while [ -e minos ] && [ ! -e finish ]; do sleep 0.05; done",
+        "printf '\\242\\253\\013\\360' > \"${word#*=}\"; echo \"$*\" >> built ;; esac; done",
+        "echo \"java $*\"");
+    return unpack().toRealPath();
   }
 
-  @Test
-  void keeps_the_second_compiler_for_what_may_take_long() throws Exception {
-    String minos = unpack().resolve("bin/minos").toString();
-    Path recorded = Path.of(minos).resolveSibling("run.json");
-    Files.writeString(recorded, "\"in\" : \"process\"");
-    Path simulated = Files.writeString(recorded.resolveSibling("sim.json"), "\"in\" : \"sim\"");
-    Map<String, Boolean> isShort =
-        Map.of(
-            "shrink " + recorded.getParent(),
-            true,
-            "replay " + simulated,
-            false,
-            "run --in sim",
-            true,
-            "run --in sim --runs 50",
-            false,
-            "run",
-            false,
-            "run --in docker",
-            true,
-            "run --system x --rate 500",
-            true,
-            "run --program minos.yaml",
-            true,
-            "run --system x --rate 5000",
-            false,
-            "check h.edn",
-            false);
-
-    for (Map.Entry<String, Boolean> command : isShort.entrySet()) {
-      String said = said(start("", "sh", "-c", minos + " " + command.getKey()));
-      assertEquals(command.getValue(), said.contains("TieredStopAtLevel"), said);
-    }
+  private void finishTraining(Path archive) throws IOException {
+    write("finish", "");
+    assertTrue(Polling.until(Duration.ofSeconds(60), () -> Files.exists(archive)));
   }
 
-  @Test
-  void checks_a_small_file_without_the_second_compiler_unless_it_has_options() throws Exception {
-    String check = unpack().resolve("bin/minos") + " check ";
-    write("small one", "x");
+  @ParameterizedTest
+  @CsvSource({
+    "run, false",
+    "run --in sim, false",
+    "run --in sim --time 30s --nodes 5 --rate 100 --runs 1, false",
+    "run --in sim --runs 50, true",
+    "run --system x --rate 5000, true",
+    "suite store-gate --system x, false",
+    "suite smoke, true",
+    "check small, false",
+    "check small --model register, false",
+    "check small --check-budget=1h, true",
+    "check small large, true",
+    "check large, true",
+    "check opt, true"
+  })
+  void keeps_C2_for_what_may_take_long(String command, boolean hasC2) throws Exception {
+    write("small", "x");
     write("large", "x".repeat(3_000_000));
 
-    for (String rest : List.of("'small one'", "'small one' --check-budget=1h", "large", "opt")) {
-      String said = said(start("", "sh", "-c", check + rest));
-      assertEquals(rest.equals("'small one'"), said.contains("TieredStopAtLevel"), said);
-    }
+    String said = said(start("", "sh", "-c", unpack().resolve("bin/minos") + " " + command));
+
+    assertEquals(!hasC2, said.contains("TieredStopAtLevel"), said);
   }
 
   @Test
@@ -326,10 +325,11 @@ class LauncherTest {
 
   @Test
   void tries_the_start_only_if_something_is_unusual() throws Exception {
+    isCi = false;
     Path program = unpack();
     String minos = program.resolve("bin/minos").toString();
     write("opt/minos/lib/library.jar", "");
-    Files.write(program.resolve("minos-21.jsa"), HexFormat.of().parseHex("a8ab0bf0"));
+    Files.write(program.resolve("minos-21.0.1.jsa"), HexFormat.of().parseHex("a8ab0bf0"));
     script("jdk/bin/java", "exit 1");
 
     assertEquals(1, start("", minos).waitFor(), "a violation");
@@ -337,6 +337,7 @@ class LauncherTest {
     assertEquals(255, start("", "env", "_JAVA_OPTIONS=-Xmx1k", minos).waitFor());
     assertEquals(255, start("", "sh", "-c", "ulimit -d 500000; " + minos).waitFor());
     write("opt/minos/lib/library.jar", "damaged");
+    write("opt/minos/minos-21.0.1.jsa.tmp/began", "");
     assertEquals(255, start("", minos).waitFor());
   }
 
@@ -369,6 +370,8 @@ class LauncherTest {
     words.add("run");
     ProcessBuilder command = new ProcessBuilder(words).directory(home.toFile());
     command.environment().keySet().removeIf(name -> name.matches("CI|.*JAVA.*_OPTIONS"));
+    // Otherwise each start would leave a process that makes the archive of classes.
+    command.environment().put("CI", isCi ? "true" : "");
     command.environment().put("MINOS_CP", classPath);
     command.environment().put("MINOS_JAVA_HOME", home.resolve("jdk").toString());
     command.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
