@@ -15,11 +15,27 @@ import picocli.CommandLine.Command;
  * annotations, since picocli needs 0.2 s to load.
  */
 final class CommandOverview {
-  private static final List<String> EVERYDAY =
+  private static final List<String> FOR_STORES =
       List.of(
-          "run", "init", "try", "suite", "results", "serve", "replay", "shrink", "clean", "doctor",
+          "init",
+          "try",
+          "run",
+          "suite",
+          "results",
+          "serve",
+          "replay",
+          "shrink",
+          "merge",
+          "trace",
+          "maelstrom",
+          "clean",
+          "doctor",
           "list");
-  private static final List<String> ANALYSIS = List.of("check", "trace", "convert", "merge");
+  private static final List<String> FOR_HISTORIES = List.of("check", "convert");
+
+  /** Commands that test Minos itself, or teach; the overview only names them. */
+  private static final List<String> MORE =
+      List.of("bench", "course", "flaws", "hunt", "self-test", "shell", "generate-completion");
 
   private CommandOverview() {}
 
@@ -35,8 +51,9 @@ final class CommandOverview {
         .filter(about -> about != null && !about.hidden())
         .forEach(about -> summaries.put(about.name(), summary(about)));
     List<String> others = new ArrayList<>(summaries.keySet());
-    others.removeAll(EVERYDAY);
-    others.removeAll(ANALYSIS);
+    others.removeAll(FOR_STORES);
+    others.removeAll(FOR_HISTORIES);
+    others.removeAll(MORE);
     return """
     Test replicated stores: inject faults and check what clients saw.
 
@@ -44,10 +61,12 @@ final class CommandOverview {
       -h, --help      Show this help message and exit.
       -V, --version   Print version information and exit.
 
-    Everyday:
-    %sAnalysis:
-    %sAbout Minos itself:
-    %s
+    Test a store:
+    %sCheck a recorded history:
+    %s%s
+    More (see minos COMMAND --help):
+      %s
+
     Examples:
       minos run                        the default test: 5 nodes, 30 s
       minos run --in sim --flaw RD01   the same with a known bug, to see it fail
@@ -55,7 +74,10 @@ final class CommandOverview {
     Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed.
     """
         .formatted(
-            lines(EVERYDAY, summaries), lines(ANALYSIS, summaries), lines(others, summaries));
+            lines(FOR_STORES, summaries),
+            lines(FOR_HISTORIES, summaries),
+            others.isEmpty() ? "" : "From extensions:\n" + lines(others, summaries),
+            MORE.stream().filter(summaries::containsKey).collect(Collectors.joining(", ")));
   }
 
   /** A user's command with commands of its own may come as picocli's object. */
@@ -67,7 +89,7 @@ final class CommandOverview {
   private static String lines(List<String> names, Map<String, String> summaries) {
     return names.stream()
         .filter(summaries::containsKey)
-        .map(name -> "  %-19s  %s\n".formatted(name, summaries.get(name)))
+        .map(name -> "  %-9s  %s\n".formatted(name, summaries.get(name)))
         .collect(Collectors.joining());
   }
 

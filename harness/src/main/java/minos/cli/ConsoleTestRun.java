@@ -1,5 +1,7 @@
 package minos.cli;
 
+import java.util.Optional;
+import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.execution.RunExecution;
 import minos.execution.RunRequest;
@@ -13,12 +15,16 @@ import minos.time.RealTime;
 /**
  * Runs a test, and shows its progress and report on the console.
  *
- * @param isRepeatable whether the command line can repeat the run
+ * @param repeatCommand returns the command that repeats a run; empty if the command line cannot
+ * @param isVerbose whether the report has all details
  */
-public record ConsoleTestRun(Console console, boolean isRepeatable) {
-
+public record ConsoleTestRun(
+    Console console, Function<FinishedRun, Optional<String>> repeatCommand, boolean isVerbose) {
   public ConsoleTestRun(Console console) {
-    this(console, true);
+    this(
+        console,
+        run -> Optional.of(run.info().repeatCommand(run.folder().path().toString())),
+        false);
   }
 
   /** Runs the test, writes its files, and prints the report. */
@@ -32,6 +38,7 @@ public record ConsoleTestRun(Console console, boolean isRepeatable) {
   public FinishedRun executeWithoutReport(RunRequest request)
       throws FileAccessException, ClusterFailed {
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
+    status.expect(request.test());
     RunExecution run = new RunExecution(request, status);
     onInterrupt(
         status, "the history recorded so far will be checked", run::stop, run::removeCluster);
@@ -45,7 +52,9 @@ public record ConsoleTestRun(Console console, boolean isRepeatable) {
   /** Writes the report of a run to its folder, and prints it. */
   public void report(FinishedRun finished) throws FileAccessException {
     RunReport report = RunReportWriter.write(finished);
-    console.print(TerminalReport.of(report, console.paint(), console.columns(), isRepeatable));
+    console.print(
+        TerminalReport.of(
+            report, console.paint(), console.columns(), repeatCommand.apply(finished), isVerbose));
   }
 
   /**

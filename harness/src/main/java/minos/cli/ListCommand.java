@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.aggregate.AggregateChecks;
 import minos.cli.options.ResolvedRun;
 import minos.cluster.PowerLossRule;
@@ -225,6 +226,9 @@ final class ListCommand implements Callable<Integer> {
 
   private static Map<String, String> schedules() {
     Map<String, String> schedules = new LinkedHashMap<>();
+    // The overview shows only the first names.
+    Stream.of(SchedulePattern.TURNS, SchedulePattern.DENSE, SchedulePattern.KNOWN_SEQUENCES)
+        .forEach(usual -> schedules.put(usual.label(), usual.summary()));
     for (SchedulePattern schedule : SchedulePattern.values()) {
       schedules.put(schedule.label(), schedule.summary());
     }

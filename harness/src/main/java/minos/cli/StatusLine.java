@@ -2,10 +2,12 @@ package minos.cli;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import minos.check.online.LinearizabilityMonitor.Progress;
 import minos.execution.RunListener;
 import minos.run.RunStatus;
+import minos.run.Test;
 import minos.time.Durations;
 
 /**
@@ -15,7 +17,7 @@ import minos.time.Durations;
 public final class StatusLine implements RunListener {
   private static final long QUIET_NANOS = 1_000_000_000;
   private static final long LIVE_EVERY_NANOS = 190_000_000;
-  private static final long PLAIN_EVERY_NANOS = 4_900_000_000L;
+  private static final long PLAIN_EVERY_NANOS = 9_900_000_000L;
 
   private final Console console;
   private final LongSupplier clock;
@@ -24,6 +26,7 @@ public final class StatusLine implements RunListener {
   private int shownLength;
   private String step = "";
   private Progress judged = Progress.NONE;
+  private Optional<Duration> plannedTime = Optional.empty();
 
   /**
    * @param clock real time in nanoseconds, also where the run's own time is virtual
@@ -35,18 +38,24 @@ public final class StatusLine implements RunListener {
     this.shownAt = startNanos;
   }
 
-  @Override
-  public void phase(String what) {
-    if (isQuiet()) {
-      return;
-    }
-    show(what + " ...");
+  /** Makes the line say how much of a test is left. */
+  public void expect(Test test) {
+    plannedTime = Optional.of(test.time());
   }
 
-  /** Shows a new step at once, but limits how often the progress of a step is shown. */
+  @Override
+  public void phase(String what) {
+    if (!isQuiet() && (console.live() || isDue())) {
+      show(what + " ...");
+    }
+  }
+
+  /**
+   * A terminal shows each new step at once; a log gets the first, and then those that take long.
+   */
   @Override
   public synchronized void at(String next, String share) {
-    if (!next.equals(step) || clock.getAsLong() - shownAt >= every()) {
+    if (step.isEmpty() || (console.live() && !next.equals(step)) || isDue()) {
       step = next;
       show(next + (share.isEmpty() ? "" : " (" + share + ")") + " ...");
     }
@@ -59,14 +68,14 @@ public final class StatusLine implements RunListener {
 
   @Override
   public void status(RunStatus status) {
-    if (isQuiet() || clock.getAsLong() - shownAt < every()) {
+    if (isQuiet() || !isDue()) {
       return;
     }
-    show(text(status, judged));
+    show(text(status, judged, plannedTime));
   }
 
-  private long every() {
-    return console.live() ? LIVE_EVERY_NANOS : PLAIN_EVERY_NANOS;
+  private boolean isDue() {
+    return clock.getAsLong() - shownAt >= (console.live() ? LIVE_EVERY_NANOS : PLAIN_EVERY_NANOS);
   }
 
   @Override
@@ -100,14 +109,33 @@ public final class StatusLine implements RunListener {
     }
   }
 
-  static String text(RunStatus status, Progress judged) {
+  static String text(RunStatus status, Progress judged, Optional<Duration> plannedTime) {
+    Duration elapsed = Duration.ofSeconds(status.nanos() / 1_000_000_000);
+    return Durations.label(elapsed)
+        + switch (status.phase()) {
+          case LOAD ->
+              plannedTime
+                      .map(time ->
+                          (elapsed.compareTo(time) > 0
+                              ? ", extended to finish its faults"
+                              : " of " + Durations.label(time)))
+                      .orElse("")
+                  + loadText(status, judged);
+          case DRAIN -> " · waiting for the last operations to end";
+          case HEAL -> " · healing all faults";
+          case FINAL_READS ->
+              " · reading all data back, and waiting for nodes that lag or do not answer";
+          case DONE -> " · final checks";
+        };
+  }
+
+  private static String loadText(RunStatus status, Progress judged) {
     String faults =
         status.faults().isEmpty() ? "" : " · fault " + String.join(", ", status.faults());
     String leader = status.leader().map(name -> " · leader " + name).orElse("");
     return String.format(
         Locale.ROOT,
-        "%s · %,d ok, %,d fail, %,d info · %,d ops/s%s%s%s",
-        Durations.label(Duration.ofSeconds(status.nanos() / 1_000_000_000)),
+        " · %,d ok, %,d failed, %,d unknown · %,d ops/s%s%s%s",
         status.counts().ok(),
         status.counts().fail(),
         status.counts().info(),

@@ -171,4 +171,9 @@ public record CaseRunResult(
     return new CaseRunResult(
         ending, why, command, folder, Optional.of(found), secondOpinion, times, figures, notTested);
   }
+
+  public CaseRunResult withCommand(String other) {
+    return new CaseRunResult(
+        ending, why, Optional.of(other), folder, finding, secondOpinion, times, figures, notTested);
+  }
 }

@@ -55,7 +55,7 @@ public record RequiredCases(double share, List<String> cases) {
                   named.size() > NAMED_MAX ? ", ..." : ""));
     }
     int ran = asked.size() - left.size();
-    return ran >= share * asked.size()
+    return asked.isEmpty() || (double) ran / asked.size() >= share
         ? List.of()
         : List.of(
             String.format(

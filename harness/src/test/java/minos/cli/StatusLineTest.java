@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,8 +30,25 @@ class StatusLineTest {
   @Test
   void says_how_far_a_run_is_and_what_is_broken() {
     assertEquals(
-        "12s · 1,201 ok, 3 fail, 2 info · 98 ops/s · fault kill-leader · leader n2",
-        StatusLine.text(status(12), Progress.NONE));
+        "12s of 30s · 1,201 ok, 3 failed, 2 unknown · 98 ops/s · fault kill-leader · leader n2",
+        StatusLine.text(status(12), Progress.NONE, Optional.of(Duration.ofSeconds(30))));
+  }
+
+  @Test
+  void says_why_a_run_takes_longer_than_its_time() {
+    Optional<Duration> time = Optional.of(Duration.ofSeconds(10));
+    RunStatus reading =
+        new RunStatus(
+            RunResult.Phase.FINAL_READS,
+            12 * SECOND,
+            status(12).counts(),
+            0,
+            List.of(),
+            Optional.empty());
+
+    assertTrue(StatusLine.text(status(12), Progress.NONE, time).startsWith("12s, extended"));
+    assertTrue(
+        StatusLine.text(reading, Progress.NONE, time).startsWith("12s · reading all data back"));
   }
 
   @Test
@@ -56,7 +74,7 @@ class StatusLineTest {
 
     line.status(status(12));
 
-    assertEquals("\r12s · 1,201 ok, 3 fail, 2 info · 98 ops", out.toString());
+    assertEquals("\r12s · 1,201 ok, 3 failed, 2 unknown · 9", out.toString());
   }
 
   @Test
@@ -69,7 +87,7 @@ class StatusLineTest {
     }
 
     assertEquals(
-        List.of("5s", "10s", "15s", "20s"),
+        List.of("10s", "20s"),
         out.toString().lines().map(text -> text.substring(0, text.indexOf(' '))).toList());
   }
 
@@ -86,20 +104,17 @@ class StatusLineTest {
   }
 
   @Test
-  void shows_each_long_step_at_once_and_its_share_now_and_then() {
+  void logs_the_first_step_at_once_and_later_ones_now_and_then() {
     StatusLine line = line(false, 100);
 
     line.at("pulling debian", "");
     line.at("pulling debian", "1 of 30 MB");
-    now.set(5 * SECOND);
+    now.set(10 * SECOND);
     line.at("pulling debian", "20 of 30 MB");
     line.at("starting nodes", "1 of 5");
 
     assertEquals(
-        List.of(
-            "pulling debian ...",
-            "pulling debian (20 of 30 MB) ...",
-            "starting nodes (1 of 5) ..."),
+        List.of("pulling debian ...", "pulling debian (20 of 30 MB) ..."),
         out.toString().lines().toList());
   }
 

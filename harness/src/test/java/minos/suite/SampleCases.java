@@ -62,7 +62,8 @@ public final class SampleCases {
             OptionalLong.of(4200),
             new CaseRunResult.Faults(4, 4, 3),
             Map.of("kill", 812L),
-            List.of("kill")),
+            List.of("kill"),
+            Map.of("led-after-diff", 2)),
         List.of());
   }
 

@@ -47,22 +47,37 @@ public final class RepeatCommandBuilder {
    *     files
    */
   static String of(Test test, boolean failFast, Limits limits, String folder) {
-    boolean losesMessages =
-        test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
-    return test.clients().ops().isPresent()
-            || losesMessages
-            || test.faults()
-                .script()
-                .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK))
-                .isPresent()
+    return needsItsFiles(test)
         ? MinosCommandName.get() + " replay " + ShellText.word(folder)
         : of(test, failFast, limits);
   }
 
+  /** Whether options cannot describe a test, so that only {@code minos replay} repeats it. */
+  public static boolean needsItsFiles(Test test) {
+    boolean losesMessages =
+        test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
+    return test.clients().ops().isPresent()
+        || losesMessages
+        || test.faults()
+            .script()
+            .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK))
+            .isPresent();
+  }
+
   /** Returns the command for a test that its options describe completely. */
   public static String of(Test test, boolean failFast, Limits limits) {
-    Map<String, String> needed = options(test, failFast, limits, List.of());
-    return MinosCommandName.get() + " run " + ShellText.words(RunOptions.arguments(needed));
+    return of(neededOptions(test, failFast, limits));
+  }
+
+  /** The options that repeat a test, whatever the defaults of its store are. */
+  public static SequencedMap<String, String> neededOptions(
+      Test test, boolean failFast, Limits limits) {
+    return options(test, failFast, limits, List.of());
+  }
+
+  /** Returns the command with these options. */
+  public static String of(Map<String, String> options) {
+    return MinosCommandName.get() + " run " + ShellText.words(RunOptions.arguments(options));
   }
 
   /**

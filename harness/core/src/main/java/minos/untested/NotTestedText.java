@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 /** Puts what was not tested into words. */
 public final class NotTestedText {
   private static final int LINES_MAX = 9;
+  private static final int MOST_USEFUL = 3;
 
   private NotTestedText() {}
 
@@ -33,6 +34,23 @@ public final class NotTestedText {
         });
     if (!others.isEmpty()) {
       lines.add("%s%s: see %s".formatted(lines.isEmpty() ? "" : "also ", names(others), file));
+    }
+    return lines;
+  }
+
+  /**
+   * A line for each of the three most important causes, and a last one that counts the other
+   * entries.
+   *
+   * @param entries the most important first
+   * @param file lists the others
+   */
+  public static List<String> mostUseful(List<NotTested> entries, String file) {
+    List<List<NotTested>> shown = byCause(entries).stream().limit(MOST_USEFUL).toList();
+    List<String> lines = new ArrayList<>(shown.stream().map(NotTestedText::line).toList());
+    int others = entries.size() - shown.stream().mapToInt(List::size).sum();
+    if (others > 0) {
+      lines.add("%d more: see %s".formatted(others, file));
     }
     return lines;
   }

@@ -54,6 +54,10 @@ final class SystemDefaults {
     if (isTimed || given.has(FAULTS) || given.has(FAULT_SCRIPT) || given.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
+    // Dense faults bring their own load and delays, in place of those for a known bug.
+    if (given.faultTiming().isDense()) {
+      defaults = defaults.without(LATENCY, RATE, KEYS);
+    }
     if (given.has(WORKLOAD)) {
       defaults = defaults.without(SET);
     }

@@ -22,6 +22,7 @@ import minos.cli.options.HostsOption;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.RunOptionsMixin;
+import minos.cli.options.ShortRepeatCommand;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
@@ -149,7 +150,9 @@ public final class ReplayCommand implements Callable<Integer> {
     boolean same = true;
     for (int run = 0; run < times; run++) {
       FinishedRun finished =
-          new ConsoleTestRun(console).execute(request(test.checkingNodes(watched)).with(limits));
+          new ConsoleTestRun(
+                  console, it -> Optional.of(new ShortRepeatCommand(extensions).of(it)), false)
+              .execute(request(test.checkingNodes(watched)).with(limits));
       Validity validity = finished.outcome().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;

@@ -23,16 +23,19 @@ import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.RunOptionsMixin;
 import minos.cli.options.SecondOpinionOptions;
+import minos.cli.options.ShortRepeatCommand;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.fault.FaultUnavailableException;
+import minos.fault.NamedFaults;
 import minos.generate.Seed;
 import minos.outcome.Headline;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
+import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
@@ -97,6 +100,11 @@ public final class RunCommand implements Callable<Integer> {
               + " all cores, and valid ones keep only run.json, verdict.json, faults.json and"
               + " figures.json: their seed reproduces the rest.")
   private int runs = 1;
+
+  @Option(
+      names = "--verbose",
+      description = "Also print latencies, each family of faults, and all that was tested.")
+  private boolean verbose;
 
   @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
 
@@ -209,7 +217,7 @@ public final class RunCommand implements Callable<Integer> {
     long startNanos = clock.nanos();
     FinishedRun finished;
     try {
-      finished = new ConsoleTestRun(console, isRepeatable).execute(request);
+      finished = new ConsoleTestRun(console, this::repeatCommand, verbose).execute(request);
     } catch (ClusterFailed e) {
       // A suite that has started this process may skip the case then.
       if (reports.isRequested() && FaultUnavailableException.caused(e)) {
@@ -236,6 +244,12 @@ public final class RunCommand implements Callable<Integer> {
     return ExitCode.of(finished.outcome().validity());
   }
 
+  private Optional<String> repeatCommand(FinishedRun run) {
+    return isRepeatable
+        ? Optional.of(new ShortRepeatCommand(extensions).of(run))
+        : Optional.empty();
+  }
+
   /** A new seed, short enough to type. */
   private static long freshSeed() {
     return new Seed(WallClock.now().hashCode()).below(SEEDS);
@@ -259,9 +273,17 @@ public final class RunCommand implements Callable<Integer> {
                 choice.world().label(),
                 choice.why(),
                 test.clients().workload(),
-                test.faults().names().isEmpty() ? "no faults" : test.faults().label(),
+                faultsInWords(test.faults()),
                 Durations.label(test.time()),
                 test.seed() + (runs == 1 ? "" : " to " + (test.seed() + runs - 1))));
+  }
+
+  private static String faultsInWords(FaultSelection faults) {
+    return switch (faults.label()) {
+      case "none" -> "no faults";
+      case NamedFaults.AVAILABLE -> "all available faults";
+      default -> faults.label();
+    };
   }
 
   private int executeMany(RunRequest first) throws FileAccessException, ClusterFailed {
@@ -270,6 +292,7 @@ public final class RunCommand implements Callable<Integer> {
     int cores = Runtime.getRuntime().availableProcessors();
     int threads = simulated ? Math.min(runs, cores) : 1;
     StatusLine status = new StatusLine(console, clock::nanos);
+    status.expect(first.test());
     RunListener listener = simulated ? status.warningsOnly() : status;
     RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener);
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);

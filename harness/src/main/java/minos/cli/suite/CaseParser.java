@@ -7,6 +7,7 @@ import java.util.Map;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
 import minos.cli.options.ResolvedRun;
+import minos.cli.options.ShortRepeatCommand;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.run.RunOption;
@@ -65,6 +66,10 @@ public final class CaseParser {
     return system(one) instanceof DescribedStoreSystem store
         ? store.forSuites()
         : StoreDescription.ForSuites.NONE;
+  }
+
+  ShortRepeatCommand repeatCommands() {
+    return new ShortRepeatCommand(extensions);
   }
 
   /** Adds the name of the store to the case. */

@@ -79,7 +79,8 @@ final class CaseRunFactory {
           Long.parseLong(one.option(SuiteCase.SEED)),
           results,
           knossos,
-          memoryOf(one.store()));
+          memoryOf(one.store()),
+          options.repeatCommands());
     }
     String engine = free.removeFirst();
     inUse.put(index, engine);

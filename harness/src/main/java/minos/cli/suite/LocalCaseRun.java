@@ -6,6 +6,7 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.options.ResolvedRun;
+import minos.cli.options.ShortRepeatCommand;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
 import minos.execution.RunExecution;
@@ -26,14 +27,21 @@ final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;
   private final String store;
+  private final ShortRepeatCommand repeatCommands;
   private final boolean isSimulated;
   private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
 
   LocalCaseRun(
-      ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos, StoreMemory memory)
+      ResolvedRun resolved,
+      long seed,
+      Path results,
+      Optional<Knossos> knossos,
+      StoreMemory memory,
+      ShortRepeatCommand repeatCommands)
       throws BadArguments {
     this.results = results;
+    this.repeatCommands = repeatCommands;
     this.store = resolved.system().storeName();
     World world = resolved.options().get(RunOptions.IN);
     this.isSimulated = world.hasVirtualTime();
@@ -65,7 +73,12 @@ final class LocalCaseRun implements CaseRun {
     try {
       FinishedRun finished = run.execute();
       RunReport report = CaseRunResultFactory.writeReport(finished);
-      return CaseRunResultFactory.of(finished, store, report, results, clock.nanos() - startNanos);
+      CaseRunResult result =
+          CaseRunResultFactory.of(finished, store, report, results, clock.nanos() - startNanos);
+      // Only the commands of failed cases are printed.
+      return result.ending() == CaseRunResult.Ending.VALID
+          ? result
+          : result.withCommand(repeatCommands.of(finished));
     } catch (ClusterFailed | RuntimeException e) {
       return CaseRunResultFactory.of(e, clock.nanos() - startNanos);
     }

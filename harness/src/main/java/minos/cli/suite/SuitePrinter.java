@@ -26,6 +26,7 @@ final class SuitePrinter {
 
   private final Console console;
   private Duration printedAt = Duration.ZERO;
+  private int printedCount;
 
   SuitePrinter(Console console) {
     this.console = console;
@@ -43,6 +44,7 @@ final class SuitePrinter {
           case VIOLATION, MISSED, UNKNOWN, ERROR -> false;
         };
     if (!quiet) {
+      printedCount++;
       console.say(
           "%-11s %s%s"
               .formatted(
@@ -56,9 +58,12 @@ final class SuitePrinter {
     console.say("%-11s %s: %s".formatted("again", name(one), Paint.harmless(failed.reason())));
   }
 
+  /** A log gets a line only if more cases have ended without a line of their own. */
   void progress(List<CaseReport> done, int cases, Duration elapsed) {
-    if (elapsed.minus(printedAt).compareTo(EVERY) >= 0) {
+    boolean hasChanged = done.size() > printedCount;
+    if (elapsed.minus(printedAt).compareTo(EVERY) >= 0 && (hasChanged || console.live())) {
       printedAt = elapsed;
+      printedCount = done.size();
       long skipped = done.stream().filter(each -> each.status().isLeftOut()).count();
       console.say(
           String.format(

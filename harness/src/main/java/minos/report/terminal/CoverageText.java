@@ -33,13 +33,10 @@ public final class CoverageText {
     }
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
-    coverage
-        .leaderChanges()
-        .ifPresent(
-            changes -> events.add(changes + (changes == 1 ? " leader change" : " leader changes")));
+    leaderChanges(coverage).ifPresent(events::add);
     SystemCalls.Kinds calls = coverage.depth().calls();
     if (calls.hit() > 0) {
-      events.add(calls.hit() + " of " + calls.seen() + " kinds of disk calls hit");
+      events.add("faults at " + calls.hit() + " of " + calls.seen() + " crash points");
     }
     faults(run.faultPeriods()).ifPresent(events::add);
     lines.add(String.join(" · ", events));
@@ -50,7 +47,21 @@ public final class CoverageText {
       lines.add(ballast(coverage.depth().ballast()));
     }
     lines.add(maintenance(coverage.depth()));
+    lines.add(situations(coverage.depth()));
     return lines.stream().filter(line -> !line.isEmpty()).toList();
+  }
+
+  static Optional<String> leaderChanges(Coverage coverage) {
+    return coverage.leaderChanges().stream()
+        .mapToObj(changes -> changes + (changes == 1 ? " leader change" : " leader changes"))
+        .findFirst();
+  }
+
+  /** Formats {@code a crash in an election: 3 · a crash in a recovery: 1}. */
+  private static String situations(Depth depth) {
+    return depth.situations().entrySet().stream()
+        .map(it -> it.getKey().description() + ": " + it.getValue())
+        .collect(Collectors.joining(" · "));
   }
 
   /** The limits of a verdict; empty with a finding, which stands whatever else was left out. */

@@ -7,8 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.report.statistics.Availability;
@@ -17,6 +20,8 @@ import minos.report.statistics.OperationStatistics;
 
 /** Formats the statistics of a run in lines of text. */
 public final class StatisticsText {
+  private static final int FAMILIES_MAX = 4;
+
   private StatisticsText() {}
 
   /**
@@ -44,6 +49,34 @@ public final class StatisticsText {
     List<String> lines = new ArrayList<>();
     families.forEach((family, faults) -> lines.add(family(family, faults, run.availability())));
     return lines;
+  }
+
+  /**
+   * Formats {@code 31 injected (partition 17, kill 9, pause 5) · 12 leader changes}; empty without
+   * faults.
+   */
+  static Optional<String> faultCounts(RunReport run) {
+    if (run.faultPeriods().isEmpty()) {
+      return Optional.empty();
+    }
+    List<FaultPeriod> proven =
+        run.faultPeriods().stream().filter(fault -> fault.proof().proven()).toList();
+    Map<String, Long> families =
+        proven.stream()
+            .collect(
+                Collectors.groupingBy(FaultPeriod::family, TreeMap::new, Collectors.counting()));
+    StringJoiner commonest =
+        new StringJoiner(", ", " (", families.size() > FAMILIES_MAX ? ", ...)" : ")")
+            .setEmptyValue("");
+    families.entrySet().stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(FAMILIES_MAX)
+        .forEach(family -> commonest.add(family.getKey() + " " + family.getValue()));
+    return Optional.of(
+        proven.size()
+            + " injected"
+            + commonest
+            + CoverageText.leaderChanges(run.finished().coverage()).map(" · "::concat).orElse(""));
   }
 
   /** Formats the same as {@link #faults}, but for all faults together. */

@@ -4,9 +4,12 @@ import static minos.report.picture.OperationSpan.seconds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.check.Validity;
 import minos.check.proof.Reasons;
+import minos.cluster.Deployment;
 import minos.local.ShellText;
 import minos.outcome.Finding;
 import minos.report.Paint;
@@ -17,11 +20,14 @@ import minos.report.run.StoreFailureTrace;
 import minos.report.run.Story;
 import minos.text.MinosCommandName;
 import minos.text.TextTable;
+import minos.untested.NotTestedText;
 
 /** Formats the report of a run for a terminal. */
 public final class TerminalReport {
 
   private static final String INDENT = "  ";
+  private static final String WHERE_TO_FIND_ALL =
+      "all are in " + RunReport.COUNTEREXAMPLE + " in the run's folder";
   private static final int LOSSES_MAX = 3;
   private static final String LABEL = INDENT + "%-7s ";
   private static final int EVENTS_MAX = 16;
@@ -31,10 +37,14 @@ public final class TerminalReport {
   private TerminalReport() {}
 
   /**
+   * Formats the report of a single run.
+   *
    * @param columns maximum line width; paths and commands are never wrapped
-   * @param isRepeatable whether the command line can repeat the run, so that the report shows how
+   * @param repeat the command that repeats the run; empty if the command line cannot
+   * @param isVerbose whether it also has the statistics, and all that was tested and was not
    */
-  public static String of(RunReport run, Paint paint, int columns, boolean isRepeatable) {
+  public static String of(
+      RunReport run, Paint paint, int columns, Optional<String> repeat, boolean isVerbose) {
     List<String> lines = new ArrayList<>();
     String word = VerdictLine.verdict(run);
     lines.add(
@@ -48,7 +58,7 @@ public final class TerminalReport {
               lines.add("");
               int width = columns - INDENT.length();
               Stream.concat(
-                      ContradictionText.brief(found, whereToFindAll(run), paint, width).stream(),
+                      ContradictionText.brief(found, WHERE_TO_FIND_ALL, paint, width).stream(),
                       faults(run, found, width).stream())
                   .forEach(line -> lines.add(INDENT + line));
               lines.add("");
@@ -58,9 +68,57 @@ public final class TerminalReport {
     lines.addAll(labelled("also", run.doubts(), columns));
     run.undetectedFlaw()
         .ifPresent(words -> lines.addAll(labelled("flaw", List.of(words), columns)));
-    lines.addAll(labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
     run.secondOpinion()
         .ifPresent(words -> lines.addAll(labelled("checker", List.of(words), columns)));
+    lines.addAll(isVerbose ? details(run, columns) : summary(run, columns));
+    lines.addAll(folderAndCommands(run, repeat));
+    if (repeat.isPresent()) {
+      lines.addAll(labelled("next", nextCommand(run).stream().toList(), UNBROKEN));
+    }
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** Formats the verbose report, with the command that is stored with the run. */
+  public static String of(RunReport run, Paint paint, int columns, boolean isRepeatable) {
+    return of(run, paint, columns, storedCommand(run, isRepeatable), true);
+  }
+
+  private static Optional<String> storedCommand(RunReport run, boolean isRepeatable) {
+    return isRepeatable ? Optional.of(run.info().repeatCommand(run.folder())) : Optional.empty();
+  }
+
+  private static List<String> summary(RunReport run, int columns) {
+    List<String> lines =
+        new ArrayList<>(
+            labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
+    if (run.outcome().validity() == Validity.VALID) {
+      lines.addAll(
+          notTested(
+              "not tested",
+              NotTestedText.mostUseful(run.finished().coverage().notTested(), "report.html"),
+              columns));
+    }
+    return lines;
+  }
+
+  /** After a failure, shrinking; after a pass of a described store, its gate. */
+  private static Optional<String> nextCommand(RunReport run) {
+    String minos = MinosCommandName.get();
+    if (!run.outcome().findings().isEmpty() && run.info().shrunk().isEmpty()) {
+      return Optional.of(minos + " shrink " + ShellText.word(run.folder()));
+    }
+    Deployment store = run.test().deployment();
+    return run.outcome().validity() == Validity.VALID
+            && store.system().equals("exec")
+            && !store.world().isRemote()
+        ? Optional.of(minos + " suite store-gate --program " + ShellText.words(store.program()))
+        : Optional.empty();
+  }
+
+  private static List<String> details(RunReport run, int columns) {
+    List<String> lines =
+        new ArrayList<>(
+            labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
     run.replication()
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
@@ -70,8 +128,7 @@ public final class TerminalReport {
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.of(run), columns));
     lines.addAll(notTested("not tested", CoverageText.notTested(run), columns));
-    lines.addAll(folderAndCommands(run, isRepeatable));
-    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    return lines;
   }
 
   /** Formats a short report, for one of many runs: reasons, folder and command. */
@@ -80,7 +137,7 @@ public final class TerminalReport {
     lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
     lines.addAll(labelled("also", run.doubts(), columns));
-    lines.addAll(folderAndCommands(run, isRepeatable));
+    lines.addAll(folderAndCommands(run, storedCommand(run, isRepeatable)));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
@@ -98,19 +155,11 @@ public final class TerminalReport {
         .toList();
   }
 
-  private static List<String> folderAndCommands(RunReport run, boolean isRepeatable) {
+  private static List<String> folderAndCommands(RunReport run, Optional<String> repeat) {
     List<String> lines = new ArrayList<>(labelled("folder", List.of(run.folder()), UNBROKEN));
-    if (isRepeatable) {
-      lines.addAll(labelled("repeat", List.of(run.info().repeatCommand(run.folder())), UNBROKEN));
-    }
+    lines.addAll(labelled("repeat", repeat.stream().toList(), UNBROKEN));
     lines.addAll(labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNBROKEN));
     return lines;
-  }
-
-  /** Tells where to find all operations, and how to find a smaller run. */
-  private static String whereToFindAll(RunReport run) {
-    return "all are in %s in the run's folder; %s shrink %s finds a smaller run"
-        .formatted(RunReport.COUNTEREXAMPLE, MinosCommandName.get(), ShellText.word(run.folder()));
   }
 
   /** Formats the content of {@code counterexample.txt}. */

@@ -88,7 +88,8 @@ class BaselineComparisonTest {
                 OptionalLong.of(micros),
                 CaseRunResult.Faults.NONE,
                 Map.of("kill", recovery),
-                List.of()),
+                List.of(),
+                Map.of()),
             List.of());
     return SampleCases.suite(
         IntStream.rangeClosed(1, runs)

@@ -75,15 +75,23 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
   public static RunQuery parse(String text, String order) {
     List<String> words =
         Stream.of(text.strip().split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
-    words.forEach(RunQuery::predicate); // rejects unknown fields
+    words.forEach(RunQuery::requireKnownField);
     String asked = order.isEmpty() ? "-started" : order;
     String sort = asked.startsWith("-") ? asked.substring(1) : asked;
+    requireKnownSort(sort);
+    return new RunQuery(words, sort, asked.startsWith("-"));
+  }
+
+  private static void requireKnownField(String word) {
+    Predicate<RunSummary> unused = predicate(word);
+  }
+
+  private static void requireKnownSort(String sort) {
     List<String> sorts = SORTS.stream().map(Sort::name).toList();
     if (!sorts.contains(sort)) {
       throw new IllegalArgumentException(
           "cannot sort by '" + sort + "'; use one of " + String.join(", ", sorts));
     }
-    return new RunQuery(words, sort, asked.startsWith("-"));
   }
 
   /**

@@ -1,0 +1,98 @@
+package minos.cli.options;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import minos.cli.BadArguments;
+import minos.cli.InstalledExtensions;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.results.FinishedRun;
+import minos.results.RepeatCommandBuilder;
+import minos.results.RunInfo;
+import minos.run.RunOption;
+import minos.run.RunOptions;
+import minos.run.Test;
+
+/**
+ * Builds the command that repeats a run, without the options that its store has as defaults. These
+ * defaults depend on one another, so an option is dropped only if the rest resolves to the same
+ * test.
+ */
+public record ShortRepeatCommand(InstalledExtensions extensions) {
+  /**
+   * Options that are dropped together. A setting has its default only once {@code --keys} is gone.
+   */
+  private static final List<List<RunOption<?>>> CANDIDATES =
+      List.of(
+          List.of(RunOptions.FAULTS, RunOptions.FAULT_SCHEDULE),
+          List.of(RunOptions.WORKLOAD),
+          List.of(RunOptions.KEYS),
+          List.of(RunOptions.SET),
+          List.of(RunOptions.RATE),
+          List.of(RunOptions.CONCURRENCY),
+          List.of(RunOptions.VAR),
+          List.of(RunOptions.NODES),
+          List.of(RunOptions.TIME),
+          List.of(RunOptions.LATENCY));
+
+  public String of(FinishedRun run) {
+    RunInfo info = run.info();
+    String complete = info.repeatCommand(run.folder().path().toString());
+    if (RepeatCommandBuilder.needsItsFiles(info.test())
+        || info.test().faults().script().isPresent()) {
+      return complete;
+    }
+    try {
+      return RepeatCommandBuilder.of(neededOptions(info));
+    } catch (BadArguments e) {
+      return complete; // its description has changed during the run
+    }
+  }
+
+  private Map<String, String> neededOptions(RunInfo info) throws BadArguments {
+    Test test = info.test();
+    SystemUnderTest system =
+        extensions.system(test.deployment().system(), test.deployment().program());
+    Map<String, String> options =
+        RepeatCommandBuilder.neededOptions(test, info.failFast(), info.limits());
+    for (List<RunOption<?>> candidate : CANDIDATES) {
+      Map<String, String> fewer = without(options, candidate);
+      if (fewer.size() < options.size() && resolvesTo(test, fewer, system)) {
+        options = fewer;
+      }
+    }
+    if (hasOnlyOneDefaultWorld(system, test.deployment().world())) {
+      options = without(options, List.of(RunOptions.IN));
+    }
+    Map<String, String> unnamed = without(options, List.of(RunOptions.SYSTEM));
+    return ResolvedRun.parse(unnamed).get(RunOptions.SYSTEM).equals(test.deployment().system())
+        ? unnamed
+        : options;
+  }
+
+  private boolean resolvesTo(Test test, Map<String, String> options, SystemUnderTest system) {
+    try {
+      return ResolvedRun.of(ResolvedRun.parse(options), system, extensions)
+          .test(test.deployment().world(), test.seed())
+          .equals(test);
+    } catch (BadArguments e) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether a system runs in this world by default on every machine, with or without containers.
+   */
+  private static boolean hasOnlyOneDefaultWorld(SystemUnderTest system, World world) {
+    return world.label().equals(system.defaultOptions().get(RunOptions.IN.name()))
+        || system.worlds().stream().filter(it -> !it.isRemote()).toList().equals(List.of(world));
+  }
+
+  private static Map<String, String> without(
+      Map<String, String> options, List<RunOption<?>> dropped) {
+    Map<String, String> rest = new LinkedHashMap<>(options);
+    dropped.forEach(option -> rest.remove(option.name()));
+    return rest;
+  }
+}

@@ -1,0 +1,41 @@
+package minos.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("Longer runs")
+class LongerRunsTest {
+  private static final SuiteCase CASE = SampleCases.real("a", 1).with("fault-schedule", "dense");
+
+  @ParameterizedTest
+  @CsvSource({"60, 0.5, 2m", "35, 0.5, 30s", "60, 1, 30s"})
+  void are_for_a_slow_store_in_a_suite_that_may_leave_cases_out(
+      int tookSeconds, double mustRun, String time) {
+    DurationForecast forecast = new DurationForecast();
+    forecast.took(CASE, Duration.ofSeconds(tookSeconds));
+
+    int replaced =
+        new LongerRuns(new RequiredCases(mustRun, List.of()), forecast).casesToReplace(CASE);
+
+    assertEquals(time, LongerRuns.extended(CASE, replaced).option(SuiteCase.TIME));
+  }
+
+  @Test
+  void replace_only_cases_that_differ_in_their_seed_and_need_not_run() {
+    LongerRuns longer =
+        new LongerRuns(new RequiredCases(0.5, List.of("*seed 3")), new DurationForecast());
+
+    assertEquals(
+        List.of(true, false, false),
+        Stream.of(CASE.with("seed", "2"), CASE.with("seed", "3"), CASE.with("nodes", "5"))
+            .map(other -> longer.canReplace(CASE, other))
+            .toList());
+  }
+}
