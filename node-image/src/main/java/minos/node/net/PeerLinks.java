@@ -89,10 +89,21 @@ public final class PeerLinks {
       if (!member.getValue().address().isEmpty()) {
         address(id, member.getValue().address()).ifPresent(it -> members.put(id, it));
       }
-      if (!id.equals(self.id()) && !links.containsKey(id) && open(id) == null) {
-        log.accept("the address of " + id + " is unknown; add it to --peers");
+      if (!id.equals(self.id()) && !links.containsKey(id)) {
+        openOrWarn(id);
       }
     }
+    closeLinksToNonMembers(membership);
+  }
+
+  private void openOrWarn(NodeId id) {
+    OutboundPeerLink link = open(id);
+    if (link == null) {
+      log.accept("the address of " + id + " is unknown; add it to --peers");
+    }
+  }
+
+  private void closeLinksToNonMembers(Membership membership) {
     for (NodeId linked : List.copyOf(links.keySet())) {
       if (!membership.members().containsKey(linked)) {
         Optional.ofNullable(links.remove(linked)).ifPresent(OutboundPeerLink::end);

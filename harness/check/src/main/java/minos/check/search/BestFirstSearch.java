@@ -92,7 +92,10 @@ final class BestFirstSearch {
   }
 
   SearchResult from(List<ResumeState> starts) {
-    List<long[]> first = starts.stream().flatMap(start -> moves.at(start).stream()).toList();
+    List<long[]> first =
+        starts.stream()
+            .flatMap(start -> new SearchResumption(moves).configurationsOf(start).stream())
+            .toList();
     int firstReturn = nextReturn(0);
     for (long[] start : first) {
       System.arraycopy(start, 0, current, 0, current.length);

@@ -82,7 +82,8 @@ final class FrontierSearch {
     SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
     FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult finding = search.follow(starts);
-    return new SegmentSearchResult(finding, search.frontier.stream().map(moves::standing).toList());
+    return new SegmentSearchResult(
+        finding, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
   }
 
   /** See {@link LinearizationSearch#narrowest}. */
@@ -95,7 +96,8 @@ final class FrontierSearch {
     for (int at = 0; at <= last; at++) {
       if (at >= first && (best == null || search.frontier.size() < best.starts().size())) {
         best =
-            new LinearizationSearch.Cut(at, search.frontier.stream().map(moves::standing).toList());
+            new LinearizationSearch.Cut(
+                at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
       }
       if (best == null) {
         search.forgetOldStates();
@@ -150,7 +152,7 @@ final class FrontierSearch {
 
   private SearchResult follow(List<ResumeState> starts) {
     for (ResumeState start : starts) {
-      moves.at(start).forEach(frontier::add);
+      new SearchResumption(moves).configurationsOf(start).forEach(frontier::add);
     }
 
     int returned = 0;

@@ -119,10 +119,13 @@ final class GoalDirectedSearch {
     List<SearchResult.Refused> refused = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
-      int ways = new SearchMoves(calls, steps, null, SearchOptimizations.ALL).at(start).size();
+      int ways =
+          new SearchResumption(new SearchMoves(calls, steps, null, SearchOptimizations.ALL))
+              .configurationsOf(start)
+              .size();
       for (int way = 0; way < ways; way++) {
         SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
-        long[] first = moves.at(start).get(way);
+        long[] first = new SearchResumption(moves).configurationsOf(start).get(way);
         GoalDirectedSearch search =
             new GoalDirectedSearch(budget, style, moves, first, Patience.USUAL);
         search.isWhole = false;

@@ -5,9 +5,6 @@ import static minos.check.search.ConfigurationBits.clear;
 import static minos.check.search.ConfigurationBits.has;
 import static minos.check.search.ConfigurationBits.set;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Objects;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
@@ -36,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * several parts at once.
  */
 final class SearchMoves {
-  private static final int WAYS_MAX = 1 << 10;
 
   private final Calls calls;
   private final StateTransitions steps;
@@ -164,59 +160,24 @@ final class SearchMoves {
     return configuration;
   }
 
-  /**
-   * Creates the configurations before the first event from a state that earlier calls have left.
-   * Usually one; if calls that were writes count as none here, one for each subset of them that may
-   * have been done.
-   *
-   * @throws IllegalArgumentException if there are too many
-   */
-  List<long[]> at(ResumeState standing) {
-    long[] first = initial();
-    first[0] = standing.state();
-    if (standing.settled().isEmpty() && standing.used().isEmpty()) {
-      return List.of(first); // as for each whole history, of which there may be very many
-    }
-    List<long[]> all = new ArrayList<>(List.of(first));
-    standing.settled().stream().filter(call -> !calls.isCrashed(call)).forEach(open::prepareSlot);
-    for (int call : standing.used().stream().toArray()) {
-      if (!calls.isCrashed(call)) {
-        markDone(first, call);
-      } else if (crashed.bit(call) >= 0) {
-        set(first, used, crashed.bit(call));
-      }
-    }
-    BitSet mayBeDone = (BitSet) standing.settled().clone();
-    mayBeDone.andNot(standing.used());
-    for (int call : mayBeDone.stream().toArray()) {
-      if (outlastsSettling[calls.kind()[call]]) {
-        all.forEach(configuration -> set(configuration, 1, open.slotOfCall(call)));
-      } else if (all.size() == WAYS_MAX) {
-        throw new IllegalArgumentException(
-            "too many open writes before a call whose effect the model does not describe by an"
-                + " Access");
-      } else {
-        List<long[]> done = all.stream().map(long[]::clone).toList();
-        done.forEach(configuration -> markDone(configuration, call));
-        all.addAll(done);
-      }
-    }
-    return all;
+  void markSettled(long[] configuration, int call) {
+    set(configuration, 1, open.slotOfCall(call));
   }
 
-  /** Returns the state from which a later search can continue. */
-  ResumeState standing(long[] configuration) {
-    BitSet settled = new BitSet();
-    BitSet usedUp = new BitSet();
-    for (int i = 0; i < open.size(); i++) {
-      settled.set(open.call(i), has(configuration, 1, open.slot(i)));
-      usedUp.set(open.call(i), !isLeft(configuration, i));
+  /** Whether a call may still take effect once it is settled. */
+  boolean outlastsSettling(int call) {
+    return outlastsSettling[calls.kind()[call]];
+  }
+
+  /** Marks a call of unknown outcome as used up, unless the search ignores it. */
+  void markCrashedUsed(long[] configuration, int call) {
+    if (crashed.bit(call) >= 0) {
+      set(configuration, used, crashed.bit(call));
     }
-    for (int call = 0; call < calls.size(); call++) {
-      int bit = crashed.bit(call);
-      usedUp.set(call, usedUp.get(call) || (bit >= 0 && has(configuration, used, bit)));
-    }
-    return new ResumeState(state(configuration), settled, usedUp);
+  }
+
+  boolean isCrashedUsed(long[] configuration, int call) {
+    return crashed.bit(call) >= 0 && has(configuration, used, crashed.bit(call));
   }
 
   static int state(long[] configuration) {
@@ -369,7 +330,7 @@ final class SearchMoves {
   }
 
   /** Marks an open call as done. */
-  private void markDone(long[] configuration, int call) {
+  void markDone(long[] configuration, int call) {
     set(configuration, 1, open.slotOfCall(call));
     if (outlastsSettling[calls.kind()[call]]) {
       set(configuration, gone, open.slotOfCall(call));

@@ -140,7 +140,7 @@ public record ContradictionChart(
   private TimeAxis axis() {
     List<Interval> intervals =
         spans.stream()
-            .filter(span -> core.contains(span.index()))
+            .filter(this::isInContradiction)
             .map(span -> new Interval(span.from(), span.lastKnownTime()))
             .toList();
     return TimeAxis.around(intervals);
@@ -151,8 +151,11 @@ public record ContradictionChart(
     List<OperationSpan> drawn = new ArrayList<>();
     int others = 0;
     for (OperationSpan span : spans) {
-      if (core.contains(span.index()) || (isNear(axis, span) && others++ < DRAWN_MAX)) {
+      if (isInContradiction(span)) {
         drawn.add(span);
+      } else if (isNear(axis, span) && others < DRAWN_MAX) {
+        drawn.add(span);
+        others++;
       }
     }
     return drawn;
@@ -166,12 +169,14 @@ public record ContradictionChart(
     return axis.shows(span.from(), span.lastKnownTime());
   }
 
+  private boolean isInContradiction(OperationSpan span) {
+    return core.contains(span.index());
+  }
+
   /** Lanes for the processes of the contradiction, and for others up to a limit. */
   private Map<Integer, Integer> lanes(List<OperationSpan> drawn) {
     Set<Integer> chosen = new LinkedHashSet<>();
-    drawn.stream()
-        .filter(span -> core.contains(span.index()))
-        .forEach(span -> chosen.add(span.process()));
+    drawn.stream().filter(this::isInContradiction).forEach(span -> chosen.add(span.process()));
     drawn.forEach(span -> {
       if (chosen.size() < LANES_MAX) {
         chosen.add(span.process());
