@@ -14,6 +14,7 @@ templates:
     snapCount=200
     preAllocSize=64
     reconfigEnabled=true
+    standaloneEnabled=false
     skipACL=yes
     dataDir={data}
     clientPortAddress={address}

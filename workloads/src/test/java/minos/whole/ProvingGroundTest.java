@@ -64,7 +64,10 @@ class ProvingGroundTest {
   void finds_a_leader_that_reads_without_asking() throws Exception {
     try (MinosProcess run = run("local_read", "--fail-fast", "--time=60s")) {
       assertEquals(1, run.exit(), run.said());
-      assertTrue(run.said().contains("--fault-schedule dense --faults available"), run.said());
+      assertTrue(
+          run.said()
+              .matches("(?s).* run --nodes 3 --time 1m --program \\S+ --fail-fast --seed 1\n.*"),
+          run.said());
     }
   }
 
@@ -93,11 +96,36 @@ class ProvingGroundTest {
   void finds_no_violation_without_a_bug_and_lets_faults_follow_events() throws Exception {
     try (MinosProcess run = run("", "--time=15s")) {
       assertEquals(0, run.exit(), run.said());
+      assertTrue(
+          run.said().substring(run.said().indexOf("LINEARIZABLE")).lines().count() <= 24,
+          run.said());
+      assertTrue(run.json("verdict.json").path("tested").has("reached"), run.said());
       List<String> events = run.json("faults.json").findValuesAsText("after");
       assertTrue(
           events.contains("write")
               && events.stream().anyMatch(Set.of("leader", "vote", "log-line")::contains),
           events::toString);
+    }
+  }
+
+  @Test
+  void strikes_an_armed_crash_in_the_election_that_a_later_fault_causes() throws Exception {
+    assumeTrue(SupervisorProbe.here().filesObstacle().isEmpty());
+    Path script =
+        Files.writeString(
+            folder.resolve("script.json"),
+            """
+            {"schemaVersion": 1, "faults": [
+              {"fault": "crash-at-call-n1", "askedNanos": 2000000000, "healedNanos": 5000000000,
+               "value": {"n1": "armed; before 'rename vote.new after fsync'; hold 0 ms; kill"}},
+              {"fault": "partition-n1", "askedNanos": 2500000000, "healedNanos": 4000000000}]}
+            """);
+    try (MinosProcess run = run("", "--time=6s", "--fault-script=" + script)) {
+      assertEquals(0, run.exit(), run.said());
+      JsonNode faults = run.json("faults.json").path("faults");
+      assertTrue(
+          faults.get(0).path("appliedNanos").asLong() > faults.get(1).path("askedNanos").asLong(),
+          faults::toString);
     }
   }
 }

@@ -95,9 +95,9 @@ public final class RunExecution {
         LoadPhase.Result ended = run(folder, info, sink);
         secrets.maskLogs(folder.nodes());
         FinishedRun finished = check.checkAndStore(folder, ended);
-        if (finished.outcome().findings().isEmpty()) {
-          memory.addTested(finished.faults(), running.orElseThrow().takeover().toNanos());
-        }
+        // After a failure the suite is red anyway, and later runs should look elsewhere.
+        memory.addTested(finished.faults(), running.orElseThrow().takeover().toNanos());
+        memory.addFatalCalls(finished.faults());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.data())) {
           Folders.deleteTemporary(folder.data());
         }

@@ -37,7 +37,10 @@ public record Seed(long state) {
     return (int) Math.multiplyHigh(bits() >>> 1, (long) bound << 1);
   }
 
-  /** Draws a whole number from {@code low} to {@code high}, both inclusive. */
+  /**
+   * Draws a whole number from {@code low} up to, but excluding, {@code high}; {@code low} if they
+   * are equal.
+   */
   public long between(long low, long high) {
     return low + (long) (uniform() * (high - low));
   }

@@ -62,15 +62,19 @@ final class FlawResultBuilder {
         .flawDeviations()
         .ifPresent(count -> reached = OptionalLong.of(reached.orElse(0) + (count > 0 ? 1 : 0)));
     if (outcome.caught()) {
-      outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
-      firstBy.merge(outcome.first(), 1L, Long::sum);
-      costs.add(sinceCatch);
-      sinceCatch = Cost.NONE;
-      if (examples.size() < EXAMPLES_MAX) {
-        Set<BugDetector> detectors = Set.copyOf(outcome.detections().keySet());
-        String what = Objects.requireNonNull(outcome.detections().get(outcome.first())).what();
-        examples.add(new FlawResult.Example(conditions, test, detectors, outcome.first(), what));
-      }
+      addCatch(conditions, test, outcome);
+    }
+  }
+
+  private void addCatch(TrialConditions conditions, Test test, Trial.Result outcome) {
+    outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
+    firstBy.merge(outcome.first(), 1L, Long::sum);
+    costs.add(sinceCatch);
+    sinceCatch = Cost.NONE;
+    if (examples.size() < EXAMPLES_MAX) {
+      Set<BugDetector> detectors = Set.copyOf(outcome.detections().keySet());
+      String what = Objects.requireNonNull(outcome.detections().get(outcome.first())).what();
+      examples.add(new FlawResult.Example(conditions, test, detectors, outcome.first(), what));
     }
   }
 

@@ -95,9 +95,10 @@ public final class RunOptions {
               .byDefault(SchedulePattern.TURNS)
               .storedIn(test -> test.faults().timing().pattern())
               .help(
-                  "Schedule of the faults (default: {default}; unless you choose faults,"
-                      + " power-loss-first for raft-kv and dense for a described store;"
-                      + " see: minos list)."));
+                  "Schedule of the faults: turns (one at a time), dense (short and overlapping) or"
+                      + " known-sequences; more: minos list schedules (default: {default}; unless"
+                      + " you choose faults, power-loss-first for raft-kv and dense for a described"
+                      + " store)."));
 
   public static final RunOption<Duration> FAULT_INTERVAL =
       add(

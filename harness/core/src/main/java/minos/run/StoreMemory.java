@@ -10,6 +10,7 @@ import minos.cluster.World;
 import minos.fault.DenseUse;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
+import minos.fault.FaultValue;
 import minos.fault.Situation;
 
 /**
@@ -17,6 +18,9 @@ import minos.fault.Situation;
  * each spends its time on what the others have left out. Thread-safe.
  */
 public final class StoreMemory {
+  /** A call after which a server did not restart counts as hit this often. */
+  private static final int FATAL_CALL_HITS = 30;
+
   private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
@@ -50,6 +54,21 @@ public final class StoreMemory {
             && fault.inForceNanos() > takeoverNanos) {
           hasLongOutage = true;
         }
+      }
+    }
+  }
+
+  /**
+   * Makes later runs avoid the system calls after which a server did not restart; that bug would
+   * end most runs, and hide all others.
+   */
+  public void addFatalCalls(List<FaultRecord> faults) {
+    for (FaultRecord fault : faults) {
+      FaultValue value = fault.value();
+      if (value != null && fault.proven() && !fault.errors().isEmpty()) {
+        value
+            .callPoints()
+            .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_HITS, Integer::sum));
       }
     }
   }

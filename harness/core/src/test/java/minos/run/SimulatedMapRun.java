@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.TurnRounds;
+import minos.fault.schedule.TurnsForTests; import minos.fault.schedule.Pace;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -75,12 +75,13 @@ public final class SimulatedMapRun {
             faultScript.map(FaultScript::kinds).orElse(kinds),
             faultScript
                 .map(FaultScript::schedule)
-                .orElseGet(() -> TurnRounds.schedule(kinds, pace, root.child("faults"))),
+                .orElseGet(() -> TurnsForTests.schedule(kinds, pace, root.child("faults"))),
             faultScript,
             root.child("nemesis"),
             true,
             true,
-            List.of()),
+            List.of(),
+            new StoreMemory()),
         length,
         limits,
         RunPlan.Deep.NONE);

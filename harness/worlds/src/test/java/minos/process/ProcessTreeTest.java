@@ -108,4 +108,17 @@ class ProcessTreeTest {
       program.kill();
     }
   }
+
+  @Test
+  void is_stopped_together_with_the_server_that_its_wrapper_leaves_behind() throws Exception {
+    String server = "trap ': >stopped; exit' TERM; sleep 60 & echo; wait";
+    LocalProgram wrapper =
+        new LocalProgram(List.of("sh", "-c", "sh -c \"$0\"; true", server), folder, Map.of());
+    ProcessTree program = ProcessTree.start(wrapper, new ProgramOutput(folder), "n1", false);
+    assertEquals('\n', program.output().read());
+
+    program.stop();
+
+    assertTrue(Files.exists(folder.resolve("stopped")));
+  }
 }

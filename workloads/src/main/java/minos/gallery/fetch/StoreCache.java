@@ -197,9 +197,19 @@ public record StoreCache(Path root, String path) {
     }
     String release = minos.isPresent() ? "21" : "17";
     String classPath = "lib:lib/*" + minos.map(it -> ":" + it).orElse("");
+    // Some jars have sources, which javac would compile in place of their classes.
     List<String> words =
         new ArrayList<>(
-            List.of("-nowarn", "--release", release, "-cp", classPath, "-d", LIBRARIES));
+            List.of(
+                "-nowarn",
+                "-sourcepath",
+                ".",
+                "--release",
+                release,
+                "-cp",
+                classPath,
+                "-d",
+                LIBRARIES));
     words.addAll(sources);
     clients.run(COMPILER, folder, words);
   }

@@ -101,13 +101,16 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
           cluster.nodes().stream().filter(node -> !node.name().equals(voter.name())).findFirst();
       return successor.isEmpty() ? "" : "; it was the leader; " + handOver(successor.get());
     }
-    boolean leavesMajority = 2 * (running() - 1) > cluster.nodes().size();
-    if (!leavesMajority) {
+    if (!hasMajorityWithoutOneNode()) {
       return "; " + leader.get().name() + " was the leader; " + handOver(voter);
     }
     leader.get().kill();
     killedLeaders.add(leader.get());
     return "; " + leader.get().name() + " was the leader, and was killed";
+  }
+
+  private boolean hasMajorityWithoutOneNode() throws FaultNotInjected {
+    return 2 * (running() - 1) > cluster.nodes().size();
   }
 
   private Optional<Node> node(String name) {

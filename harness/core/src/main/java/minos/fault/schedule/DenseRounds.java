@@ -22,9 +22,6 @@ import minos.generate.Seed;
  *
  * @param selected all faults that may be drawn
  * @param tries for each of their types, the number of rounds that have had it
- * @param faults how many all rounds so far have
- * @param longRounds how many of the rounds were long
- * @param blackouts how many of them cut the power of all nodes
  * @param absence that of followers in the latest round in which they had to catch up
  */
 record DenseRounds(
@@ -32,9 +29,7 @@ record DenseRounds(
     Roles roles,
     Seed seed,
     Map<FaultType, Integer> tries,
-    int faults,
-    int longRounds,
-    int blackouts,
+    Counts counts,
     Optional<Absence> absence)
     implements Rounds {
   /** Long rounds take about one part in this many of a run. */
@@ -50,6 +45,37 @@ record DenseRounds(
 
   /** From then on, the faults without which the run cannot pass come before all others. */
   private static final long OVERDUE_NANOS = 30_000_000_000L;
+
+  /**
+   * A store that may need this long for a takeover gets few rounds, so more of them are
+   * successions.
+   */
+  private static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
+
+  private enum RoundKind {
+    LONG,
+    SUCCESSION,
+    OTHER
+  }
+
+  /**
+   * Counts of the rounds so far.
+   *
+   * @param blackouts the rounds that cut the power of all nodes
+   */
+  record Counts(int faults, int successionFaults, int longRounds, int blackouts) {
+    private Counts plus(RoundKind kind, int newFaults) {
+      return new Counts(
+          faults + newFaults,
+          successionFaults + (kind == RoundKind.SUCCESSION ? newFaults : 0),
+          longRounds + (kind == RoundKind.LONG ? 1 : 0),
+          blackouts);
+    }
+
+    private Counts plusBlackout() {
+      return new Counts(faults + 1, successionFaults, longRounds, blackouts + 1);
+    }
+  }
 
   /**
    * How long followers are kept away. Nobody knows when a store needs a snapshot, so that time
@@ -90,9 +116,7 @@ record DenseRounds(
         roles,
         seed,
         Map.of(),
-        0,
-        0,
-        0,
+        new Counts(0, 0, 0, 0),
         Optional.empty());
   }
 
@@ -145,10 +169,12 @@ record DenseRounds(
     List<FaultType> types = selected.stream().map(Fault::type).distinct().toList();
     DenseFaults drawn = new DenseFaults(types, missing, seed.child("types"));
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
-    RoundBuilder steps = new RoundBuilder(targets, faults, seed);
+    RoundBuilder steps = new RoundBuilder(targets, counts.faults(), seed);
     DenseRound round = new DenseRound(drawn, targets, steps, seed);
     Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
-    if (powerLoss.isPresent() && !view.tested().durability() && blackouts < BLACKOUTS_MAX) {
+    if (powerLoss.isPresent()
+        && !view.tested().durability()
+        && counts.blackouts() < BLACKOUTS_MAX) {
       return new Drawn(round.blackout(powerLoss.get()), afterBlackout());
     }
     // Actions are short, and only one that has had its turn can be part of other rounds.
@@ -175,15 +201,15 @@ record DenseRounds(
                     == 0);
     return new Drawn(
         isLong ? round.longSeparation() : isAlone ? round.singleFault() : round.walk(),
-        after(steps, isLong, absence));
+        after(steps, isLong ? RoundKind.LONG : RoundKind.OTHER, absence));
   }
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
-    if (longRounds == 0 && !view.tested().longOutage()) {
+    if (counts.longRounds() == 0 && !view.tested().longOutage()) {
       return true;
     }
     return missing(view).isEmpty()
-        && (longRounds + 1) * view.takeoverNanos() * LONG_ONE_IN <= nanos;
+        && (counts.longRounds() + 1) * view.takeoverNanos() * LONG_ONE_IN <= nanos;
   }
 
   /** The missing types of families that a run must have, and of which no type has had its turn. */
@@ -193,6 +219,16 @@ record DenseRounds(
     return missing.stream()
         .filter(type -> type.family().has(FamilyTrait.REQUIRED) && !tested.contains(type.family()))
         .toList();
+  }
+
+  /**
+   * Successions are longer than other rounds, so they get a share of the faults and not of the
+   * rounds.
+   */
+  private boolean isSuccessionDue(StoreView view) {
+    int percent =
+        (view.takeoverNanos() >= SLOW_TAKEOVER_NANOS ? 55 : 20) + (view.hasBallast() ? 15 : 0);
+    return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
   }
 
   private Drawn drawSuccession(
@@ -205,7 +241,7 @@ record DenseRounds(
             .orElseGet(() -> new Absence(seed.child("absence").below(2), nanos));
     return new Drawn(
         round.draw(plan, away.nanos()),
-        after(steps, false, plan.needsSnapshot() ? Optional.of(away) : absence));
+        after(steps, RoundKind.SUCCESSION, plan.needsSnapshot() ? Optional.of(away) : absence));
   }
 
   /** Draws a round that aims at a succession or at files; empty if another kind of round is due. */
@@ -215,12 +251,12 @@ record DenseRounds(
     boolean hasBallast = view.hasBallast();
     MaintenanceRound round = new MaintenanceRound(types, targets, steps);
     SuccessionRound succession = new SuccessionRound(types, targets, steps);
-    if (succession.isPossible()
-        && ((hasBallast && absence.isEmpty()) || oneIn(hasBallast ? 2 : 3, "succession"))) {
+    if (succession.isPossible() && isSuccessionDue(view)) {
       return Optional.of(drawSuccession(succession, steps, view, nanos));
     }
     if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
-      return Optional.of(new Drawn(round.interruptedAction(), after(steps, false, absence)));
+      return Optional.of(
+          new Drawn(round.interruptedAction(), after(steps, RoundKind.OTHER, absence)));
     }
     boolean hasOthers =
         selected.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
@@ -233,7 +269,8 @@ record DenseRounds(
             ? oneIn(4, "calls") == lacksOthers
             : lacksOnlyCalls || oneIn(hasBallast ? 2 : 8, "calls");
     return round.canStrikeCalls() && (isDue || !hasOthers)
-        ? Optional.of(new Drawn(round.strikesAtCalls(succession), after(steps, false, absence)))
+        ? Optional.of(
+            new Drawn(round.strikesAtCalls(succession), after(steps, RoundKind.OTHER, absence)))
         : Optional.empty();
   }
 
@@ -242,21 +279,13 @@ record DenseRounds(
   }
 
   private DenseRounds afterBlackout() {
-    return new DenseRounds(
-        selected, roles, seed, tries, faults + 1, longRounds, blackouts + 1, absence);
+    return new DenseRounds(selected, roles, seed, tries, counts.plusBlackout(), absence);
   }
 
-  private DenseRounds after(RoundBuilder round, boolean wasLong, Optional<Absence> latest) {
+  private DenseRounds after(RoundBuilder round, RoundKind kind, Optional<Absence> latest) {
     Map<FaultType, Integer> tried = new HashMap<>(tries);
     round.used().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(
-        selected,
-        roles,
-        seed.next(),
-        tried,
-        faults + round.used().size(),
-        longRounds + (wasLong ? 1 : 0),
-        blackouts,
-        latest);
+        selected, roles, seed.next(), tried, counts.plus(kind, round.used().size()), latest);
   }
 }

@@ -17,7 +17,9 @@ sealed interface RoundStep {
      * election.
      */
     ELECTION,
-    /** The store has a majority again, and gets the time that it may need. */
+    /** The store has a majority, while other nodes are still away. */
+    MAJORITY,
+    /** The store has all its nodes back, and gets the time that it may need. */
     RECOVERY
   }
 

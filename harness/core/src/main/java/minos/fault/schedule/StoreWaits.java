@@ -29,6 +29,7 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
     return startNanos
         + switch (await.purpose()) {
           case START -> Math.max(2 * view.takeoverNanos(), START_NANOS);
+          case MAJORITY -> view.takeoverNanos();
           case RECOVERY -> 2 * view.takeoverNanos();
           case TRIGGER, ELECTION -> eventTimeout(await.event());
         };

@@ -97,7 +97,7 @@ final class SuccessionRound {
   /** Adds the steps that make the first of {@link DenseTargets#followers()} the leader. */
   void promoteFirstFollower() {
     RoundStep voterReturn = takeAway(voters());
-    steps.await(Kind.WRITE, Purpose.RECOVERY);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
     replaceLeader(List.of(voterReturn), Map.of());
   }
 
@@ -108,13 +108,13 @@ final class SuccessionRound {
     RoundStep leaderReturn = takeAway(leaving, separates);
     String struck = steps.draw().flip() ? heir() : steps.draw().pick(voters());
     bringBack(voterReturns, struck, strikes.get(Moment.ELECTION));
-    steps.await(Kind.WRITE, Purpose.RECOVERY);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.work(1);
     bringBack(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN));
   }
 
   private void lag(Lag lag, long snapshotLagNanos) {
-    steps.await(Kind.WRITE, Purpose.RECOVERY);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
       steps.sleepBriefly(300);
       return;

@@ -21,6 +21,10 @@ record LoadLength(
   boolean isReached() {
     long planned = plan.time().toNanos();
     long overtime = recorder.nanos() - planned;
+    // Later rounds would only wait for a majority that needs the server.
+    if (plan.faults().isDense() && faults.hasFailedRestart()) {
+      return true;
+    }
     if (overtime < 0) {
       return false;
     }

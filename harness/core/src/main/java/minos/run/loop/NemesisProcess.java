@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Client.Completion;
 import minos.cluster.StoreEvent;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
@@ -48,6 +49,7 @@ final class NemesisProcess {
   private boolean isAwaitingCall;
 
   private boolean healing;
+  private boolean hasFailedRestart;
   private boolean stopped;
 
   /**
@@ -201,6 +203,11 @@ final class NemesisProcess {
                         + underWay.keySet().stream().mapToLong(Call::nanos).sum()));
   }
 
+  /** Whether a server did not start again after a fault. */
+  boolean hasFailedRestart() {
+    return hasFailedRestart;
+  }
+
   boolean isBusy() {
     return healing || !underWay.isEmpty();
   }
@@ -287,6 +294,9 @@ final class NemesisProcess {
       }
       if (action instanceof FaultAction.Heal) {
         observer.guard().healingEnded(recorder.nanos());
+        hasFailedRestart |=
+            action.family().has(FamilyTrait.TAKES_NODES_DOWN)
+                && completion.extra().containsKey("error");
         StoreEvent.Kind event =
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
         observer.events().add(new StoreEvent(event, ""), recorder.nanos());

@@ -99,7 +99,7 @@ record UntestedFaults(
 
   /** The runs of a suite share the duty to test each family, and each fault of the description. */
   private boolean isTestedByOthers(FaultTopic topic) {
-    return isSelected(topic)
+    return asked.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
         && asked.testedByOthers().stream()
             .anyMatch(type ->
                 topic.family() == Fault.Family.CUSTOM

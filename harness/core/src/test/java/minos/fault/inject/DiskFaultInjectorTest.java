@@ -20,7 +20,8 @@ class DiskFaultInjectorTest {
     Node node = new FullAtOnce();
 
     SingleNodeFaultInjector.Injected full =
-        new DiskFaultInjector(new OneNodeCluster(node)).inject(node, NodeChange.Plain.FULL);
+        new DiskFaultInjector(new OneNodeCluster(node), new FileCorruptor(new OneNodeCluster(node)))
+            .inject(node, NodeChange.Plain.FULL);
 
     assertEquals(List.of("n1: 'full': 1 disk operations failed"), full.evidence());
   }

@@ -66,12 +66,16 @@ class DenseScheduleTest {
           schedule
               .seeing(
                   new StoreView(
+                      Roles.alike(Deployment.nodeNames(nodes)),
                       Optional.of("n2"),
                       Map.copyOf(events),
                       List.of(),
-                      List.copyOf(untested),
                       6 * electionNanos,
-                      steps.stream().anyMatch(FaultSchedule.Next.Begin.class::isInstance)))
+                      new StoreView.Tested(
+                          List.copyOf(untested),
+                          steps.stream().anyMatch(Next.Begin.class::isInstance),
+                          false,
+                          Map.of())))
               .next(now);
       steps.add(next);
       switch (next) {
@@ -223,7 +227,8 @@ class DenseScheduleTest {
             Map.of(Capability.REJECT, "no", Capability.POWER_LOSS, "no"),
             List.of("compact"),
             Set.of(Fault.Family.PAUSE),
-            new StoreVariants() {});
+            new StoreVariants() {},
+            false);
 
     Set<String> types =
         NamedFaults.parse("available", support).stream()
@@ -232,7 +237,15 @@ class DenseScheduleTest {
             .collect(Collectors.toSet());
 
     assertTrue(
-        types.containsAll(List.of("partition", "kill", "disk-flip-log", "packets-hold", "compact")),
+        types.containsAll(
+            List.of(
+                "partition",
+                "kill",
+                "disk-flip-log",
+                "packets-hold",
+                "compact",
+                "stop",
+                "error-at-call")),
         types::toString);
     assertTrue(
         Collections.disjoint(
@@ -243,7 +256,8 @@ class DenseScheduleTest {
                 "pause",
                 "disk-truncate-log",
                 "kill-for-good",
-                "wipe")),
+                "wipe",
+                "wipe-restart")),
         types::toString);
   }
 
@@ -264,7 +278,7 @@ class DenseScheduleTest {
   }
 
   @Test
-  void keeps_a_follower_away_under_ballast_for_ever_longer_and_then_leaves_only_it_to_lead() {
+  void keeps_a_follower_away_under_ballast_for_ever_longer() {
     List<Next> steps =
         steps("kill", 3, 250 * MILLISECOND, 1, Map.of(Kind.BALLAST, new StoreView.Seen("", 0, 0)));
     Set<Long> waits = new HashSet<>();
@@ -275,21 +289,8 @@ class DenseScheduleTest {
         before = wait.untilNanos();
       }
     }
-    List<String> first =
-        injections(
-                steps.stream()
-                    .filter(Next.Begin.class::isInstance)
-                    .map(step -> ((Next.Begin) step).action())
-                    .toList())
-            .stream()
-            .map(it -> it.fault().label())
-            .limit(4)
-            .toList();
-    String other = first.getFirst().equals("kill-n1") ? "kill-n3" : "kill-n1";
 
     assertTrue(waits.stream().anyMatch(seconds -> seconds >= 8), waits::toString);
-    assertTrue(
-        Collections.indexOfSubList(first, List.of(other, "kill-leader")) > 0, first::toString);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
@@ -94,12 +95,12 @@ class ScenarioTest {
     while (actions.size() < count) {
       StoreView view =
           new StoreView(
+              Roles.alike(List.of()),
               Optional.of(leader),
               Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos, nanos)),
               List.of(),
-              List.of(),
               SECOND,
-              false);
+              StoreView.Tested.NOTHING);
       FaultSchedule.Next next = schedule.seeing(view).next(nanos);
       if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
         nanos = until;

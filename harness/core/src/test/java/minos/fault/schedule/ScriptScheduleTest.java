@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.Fault;
 import minos.fault.FaultTrigger;
@@ -38,12 +39,12 @@ class ScriptScheduleTest {
     return SCHEDULE
         .seeing(
             new StoreView(
+                Roles.alike(List.of()),
                 Optional.empty(),
                 Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos, electedNanos)),
                 List.of(),
-                List.of(),
                 SECOND,
-                false))
+                StoreView.Tested.NOTHING))
         .next(nanos);
   }
 

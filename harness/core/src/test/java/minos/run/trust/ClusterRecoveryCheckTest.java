@@ -25,6 +25,7 @@ import minos.history.Op;
 import minos.run.Coverage;
 import minos.run.FaultPlan;
 import minos.run.RunResult;
+import minos.run.StoreMemory;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -92,7 +93,8 @@ class ClusterRecoveryCheckTest {
                 new Seed(0),
                 false,
                 true,
-                List.of()),
+                List.of(),
+                new StoreMemory()),
             List.of(),
             new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),

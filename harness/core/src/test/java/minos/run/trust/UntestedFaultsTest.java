@@ -9,12 +9,15 @@ import minos.cluster.Capability;
 import minos.fault.ExcludedFaults;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
+import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
+import minos.fault.ProvenFaults;
 import minos.fault.schedule.FaultSchedule;
 import minos.generate.Seed;
 import minos.run.BallastLimits;
 import minos.run.DescribedStore;
 import minos.run.FaultPlan;
+import minos.run.StoreMemory;
 import minos.run.Test;
 import minos.untested.NotTested;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +44,34 @@ class UntestedFaultsTest {
   @ParameterizedTest
   @CsvSource({"available, true", "partition, false"})
   void a_store_without_snapshots_can_pass_if_its_disk_is_hit(String faults, boolean canPass) {
+    assertEquals(
+        canPass, untested(faults, new StoreMemory()).impossible().noneMatch(NotTested::isRequired));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "disk-flip-log-one, partitions",
+    "partition-one, damaged logs (show a missing checksum)"
+  })
+  void a_run_may_leave_out_only_what_another_run_of_its_suite_has_tested(
+      String tested, String stillRequired) {
+    StoreMemory memory = new StoreMemory();
+    memory.addTested(
+        List.of(
+            ProvenFaults.healed(ProvenFaults.active(tested, new FaultValue.Nodes(List.of("n1"))))),
+        1);
+
+    assertEquals(
+        List.of(stillRequired),
+        untested("available", memory)
+            .after(List.of())
+            .filter(NotTested::isRequired)
+            .map(NotTested::what)
+            .limit(1)
+            .toList());
+  }
+
+  private static UntestedFaults untested(String faults, StoreMemory memory) {
     FaultSupport support = new FaultSupport(3, Map.of(Capability.SNAPSHOT_FILES, "it has none"));
     FaultPlan plan =
         new FaultPlan(
@@ -50,12 +81,10 @@ class UntestedFaultsTest {
             new Seed(1),
             true,
             false,
-            List.of());
+            List.of(),
+            memory);
 
-    UntestedFaults untested =
-        new UntestedFaults(
-            support, plan, new ExcludedFaults(List.of()), Optional.of(new StoreWithLog()));
-
-    assertEquals(canPass, untested.impossible().noneMatch(NotTested::isRequired));
+    return new UntestedFaults(
+        support, plan, new ExcludedFaults(List.of()), Optional.of(new StoreWithLog()));
   }
 }

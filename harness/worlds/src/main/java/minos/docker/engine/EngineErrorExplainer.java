@@ -16,7 +16,8 @@ public final class EngineErrorExplainer {
   public static String explain(String lastErrorLine) {
     Matcher program = NO_PROGRAM.matcher(lastErrorLine);
     if (program.find()) {
-      return program.replaceFirst("its image has no program " + program.group(1));
+      return program.replaceFirst(
+          "its image has no program " + Matcher.quoteReplacement(program.group(1)));
     }
     if (lastErrorLine.contains("already in use by container")
         || lastErrorLine.contains("network with name")) {

@@ -121,8 +121,9 @@ public final class CallKinds {
     return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
   }
 
+  /** Hits that are counted under the kind alone apply to every fault at it. */
   private int hits(String kind, CallPoint fault) {
-    return earlierHits.getOrDefault(variant(kind, fault), 0);
+    return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(variant(kind, fault), 0);
   }
 
   private double weight(String kind, CallPoint fault) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.CallPoint;
 import minos.cluster.Node;
@@ -58,6 +59,7 @@ class CallStrikerTest {
       delimiter = '|',
       value = {
         "hold 0 ms; kill | GONE | {new=x} | {new=x}",
+        "hold 0 ms; fail | GONE | {new=x} | {new=x}",
         "hold 60000 ms; go on | RUNNING | {new=x} | {a=x}"
       })
   void kills_or_holds_the_server_before_that_call(
@@ -72,12 +74,21 @@ class CallStrikerTest {
       try {
         SystemCalls striker = new SupervisedServer(server, supervisor).calls();
         assertEquals(
+            Optional.empty(),
+            striker.await(
+                CallPoint.parse("armed; before 'link x'; " + action).orElseThrow(), () -> true),
+            "disarmed");
+        assertEquals(
             "new",
             striker
-                .strike(CallPoint.parse("before 'rename new after write'; " + action).orElseThrow())
+                .await(
+                    CallPoint.parse("armed; before 'rename new after write'; " + action)
+                        .orElseThrow(),
+                    () -> false)
                 .orElseThrow()
                 .file());
         Files.createFile(root.resolve("end"));
+        striker.strike();
         assertEquals(state.isGone(), server.process().waitFor(200, TimeUnit.MILLISECONDS));
         assertEquals(meanwhile, SupervisedScripts.tree(data).toString());
         striker.release();

@@ -2,7 +2,10 @@ package minos.host.syscall;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import minos.cluster.CallPoint;
@@ -18,12 +21,24 @@ class CallTrapTest {
   void remembers_the_other_calls_so_that_a_wrong_pattern_can_be_corrected() {
     CallTrap trap =
         new CallTrap(
-            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW), new CallKinds());
+            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW),
+            new CallKinds());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
-      assertFalse(trap.holds(1, Optional.of(kind), "wal", () -> {}));
+      assertFalse(trap.holds(1, Optional.of(kind), "wal", () -> {}, () -> {}));
     }
 
     assertEquals(List.of("fsync wal after write", "write wal"), List.copyOf(trap.seenKinds));
+  }
+
+  @Test
+  void that_is_armed_prefers_calls_that_no_steady_leader_makes() {
+    CallKinds kinds = new CallKinds();
+    String routine = kinds.count("write", Path.of("wal"), new HashMap<>(), true);
+    String ofElection = kinds.count("write", Path.of("vote"), new HashMap<>(), false);
+    CallPoint fault =
+        new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.ARMED);
+
+    assertTrue(kinds.armedChance(ofElection, fault, 1) > 3 * kinds.armedChance(routine, fault, 1));
   }
 }

@@ -191,7 +191,8 @@ class SupervisorTest {
     try (ProcessSupervisor supervisor = supervisor()) {
       CallTrap trap =
           supervisor.set(
-              new CallPoint("rename new after write", isAfter, 0, CallPoint.Then.KILL, CallPoint.When.NOW));
+              new CallPoint(
+                  "rename new after write", isAfter, 0, CallPoint.Then.KILL, CallPoint.When.NOW));
       Process process =
           supervisor
               .around(
@@ -204,7 +205,7 @@ class SupervisorTest {
       try {
         assertTrue(trap.held.get(LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertEquals(meanwhile, files().toString());
-        supervisor.remove(trap, true);
+        supervisor.remove(trap, CallTrap::release);
         assertEquals(0, process.waitFor());
         assertEquals("{a=12}", files().toString());
       } finally {
@@ -236,12 +237,13 @@ class SupervisorTest {
   void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
     CallKinds kinds = new CallKinds();
     Map<String, String> latest = new HashMap<>();
-    CallPoint fault = new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
+    CallPoint fault =
+        new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
     String frequent = "";
     for (int write = 0; write < 10_000; write++) {
-      frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest);
+      frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest, false);
     }
-    String rare = kinds.count("rename", Path.of("wal/7.log"), latest);
+    String rare = kinds.count("rename", Path.of("wal/7.log"), latest, false);
     double before = kinds.chance(frequent, fault, 0);
     for (int hits = 0; hits < 100; hits++) {
       kinds.hit(fault.at(frequent));
@@ -263,7 +265,7 @@ class SupervisorTest {
     earlier.countHitsIn(shared);
     for (int call = 0; call < 1_000; call++) {
       earlier.hit(fault);
-      later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>());
+      later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
     }
     double alone = later.chance("write wal", fault, 0);
 
