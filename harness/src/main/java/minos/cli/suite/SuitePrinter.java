@@ -26,7 +26,7 @@ final class SuitePrinter {
 
   private final Console console;
   private Duration printedAt = Duration.ZERO;
-  private int printedCount;
+  private long printedCount;
 
   SuitePrinter(Console console) {
     this.console = console;
@@ -60,11 +60,11 @@ final class SuitePrinter {
 
   /** A log gets a line only if more cases have ended without a line of their own. */
   void progress(List<CaseReport> done, int cases, Duration elapsed) {
-    boolean hasChanged = done.size() > printedCount;
+    long ranCount = done.stream().filter(each -> !each.status().isLeftOut()).count(); boolean hasChanged = ranCount > printedCount;
     if (elapsed.minus(printedAt).compareTo(EVERY) >= 0 && (hasChanged || console.live())) {
       printedAt = elapsed;
-      printedCount = done.size();
-      long skipped = done.stream().filter(each -> each.status().isLeftOut()).count();
+      printedCount = ranCount;
+      long skipped = done.size() - ranCount;
       console.say(
           String.format(
               Locale.ROOT,
